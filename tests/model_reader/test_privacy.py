@@ -11,8 +11,6 @@ from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, 
 from tests.readers.pdf.build import pdf_of, text
 from tools.folders import FIXTURES
 
-pytestmark = pytest.mark.extended
-
 
 @pytest.mark.parametrize(
     "mark",
@@ -69,6 +67,18 @@ def test_a_confidential_paper_is_sent_only_on_request(tmp_path):
     model, paper = Scripted(UNFAMILIAR_ANSWER), f"NOT FOR PUBLICATION\n\n{UNFAMILIAR}"
     assert (codes(parse(paper, model, tmp_path)), model.requests) == (["model-withheld"], [])
     assert parse(paper, model, tmp_path, send_exempt=True).minutes[0].decisions()
+
+
+@pytest.mark.parametrize(
+    ("title", "is_sent"), [("(Private Pack)Agenda Document", False), ("(Public Pack)Agenda", True)]
+)
+def test_the_title_of_a_file_decides_whether_its_papers_are_sent(tmp_path, title, is_sent):
+    model = Scripted("{}")
+    with Pdf.open(BytesIO(pdf_of(text("The tenant has paid no rent.")))) as pdf:
+        pdf.docinfo["/Title"] = title
+        pdf.save(tmp_path / "pack.pdf")
+    agendaparse.parse(tmp_path / "pack.pdf", model=agendaparse.ModelSettings(model, answers=tmp_path / "answers"))
+    assert bool(model.requests) == is_sent
 
 
 def test_the_request_for_starts_does_not_show_a_confidential_page(tmp_path):

@@ -15,6 +15,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.inputs.sources import fetch
 from agendaparse.archive.query.citations import citation, record_citation
 from agendaparse.archive.query.connections import Connections
+from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.history import RagHistories, find_histories
 from agendaparse.archive.query.known_records import known_records
 from agendaparse.archive.query.meeting_lists import ArchivedMeetings, list_meetings
@@ -373,7 +374,7 @@ class Archive(ArchiveResult):
     def packs(self) -> Iterator[AgendaPack]:
         """Load every pack, one at a time."""
         for name in dict.fromkeys(row["json"] for row in self.tables["files"].rows("json") if row["json"]):
-            yield self.store.read_pack(name)
+            yield exempt_rows(self.tables.catalogue).load(name)
 
     @checks_types()
     def chunks(self, max_chars: float = MAX_CHARS) -> Iterator[TextChunk]:

@@ -28,6 +28,7 @@ from agendaparse.corrections.saved import Change, Corrections, load_corrections
 from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
 from agendaparse.matching.derived import History, with_derived_values
+from agendaparse.matching.exempt import with_exempt_flags, with_renewed_flags
 from agendaparse.models import AgendaPack, Correction, Diagnostic
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
 from agendaparse.pipeline.checks.quality import reassessed
@@ -43,6 +44,7 @@ _TRACKED: Final = (
     "reports[0].recommendations[0]",
     "reports[0].recommendations[0].clauses[0]",
 )
+_REASONS_FOR_FLAGS: Final = (".exempt", ".agenda_item")
 
 
 @checks_types("given")
@@ -119,7 +121,10 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
             *(_correction_record(result, comparison, record) for comparison, record in applied),
         ),
     }
-    return reassessed(corrected.model_copy(update=update))
+    corrected = corrected.model_copy(update=update)
+    # Other changes clear no flag: to delete or reword an exclusion does not make the later minutes public.
+    is_reason_changed = any(comparison.change.path.endswith(_REASONS_FOR_FLAGS) for comparison, _ in applied)
+    return reassessed(with_renewed_flags(corrected) if is_reason_changed else with_exempt_flags(corrected))
 
 
 def _tracked_records(result: Json) -> Iterator[Found]:

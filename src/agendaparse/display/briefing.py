@@ -9,6 +9,7 @@ from agendaparse.display.costs import cost
 from agendaparse.display.minutes_views import decided_entry
 from agendaparse.display.printed_lines import contains_wording, printed_lines, split_lines
 from agendaparse.display.record_tables import applications_table
+from agendaparse.display.stand_ins import LEFT_OUT, is_stand_in
 from agendaparse.display.verdicts import verdict_lines
 from agendaparse.display.view import (
     Content,
@@ -31,7 +32,6 @@ from agendaparse.grammar.reports.wards import names_wards
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching.meeting_papers import MeetingPapers
 from agendaparse.models import Application, EarlierDecision, ItemPapers, Recommendation, Report, Section
-from agendaparse.models.exempt import LEFT_OUT, is_stand_in
 from agendaparse.models.navigation import file_name
 
 MAX_SUMMARY_CHARS = 300  # of a summary that stands in for a recommendation

@@ -1,18 +1,16 @@
 """Render a result as a whole web page, which can be sent to a colleague, read on a phone and printed."""
 
-from functools import singledispatch
-
 from lxml import html
 
 from agendaparse.display.for_readers import for_readers
 from agendaparse.display.notebook import E, to_element
 from agendaparse.display.pack_views import pack_view
+from agendaparse.display.public import public
+from agendaparse.display.stand_ins import LEFT_OUT, with_notice
 from agendaparse.display.view import DisplayPart, Heading
 from agendaparse.display.wording import joined
-from agendaparse.models import AgendaPack, ItemPapers, MinuteItem, Minutes, Report
+from agendaparse.models import AgendaPack
 from agendaparse.models.displayed import Displayed
-from agendaparse.models.exempt import public_item, public_minute, public_minutes, public_pack, public_report
-from agendaparse.models.lists import RecordSequence, RecordTuple
 
 _POLICY = "default-src 'none'; style-src 'unsafe-inline'"  # the page loads nothing and runs nothing
 
@@ -42,26 +40,16 @@ div.agendaparse .rest > summary { display: none !important; }
 
 
 def page_view(result: Displayed, *, with_exempt: bool) -> DisplayPart:
-    """The whole view of a result. Unless `with_exempt`, it lacks what the public may not read."""
-    shown = result if with_exempt else _public(result)
-    return pack_view(shown, max_papers=None) if isinstance(shown, AgendaPack) else shown._view()
+    """The whole view of a result. Unless `with_exempt`, it lacks what the public may not read, and says so.
 
-
-@singledispatch
-def _public(result: Displayed) -> Displayed:
-    return result
-
-
-_public.register(AgendaPack, public_pack)
-_public.register(ItemPapers, public_item)
-_public.register(Report, public_report)
-_public.register(Minutes, public_minutes)
-_public.register(MinuteItem, public_minute)
-
-
-@_public.register
-def _public_records(records: RecordSequence) -> Displayed:
-    return RecordTuple(map(_public, records))
+    Raises:
+        UsageError: The result cannot tell what is exempt.
+    """
+    shown = result if with_exempt else public(result)
+    if shown is None:
+        return with_notice(DisplayPart(LEFT_OUT, []))
+    view = pack_view(shown, max_papers=None) if isinstance(shown, AgendaPack) else shown._view()
+    return view if shown is result else with_notice(view)
 
 
 def to_page(view: DisplayPart) -> str:

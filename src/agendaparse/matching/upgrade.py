@@ -4,6 +4,9 @@ from typing import Final
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models.pack import minor_version
+
+_FIRST_WITH_FLAGS: Final = 15  # the minor version of the JSON that stores what is exempt
 
 # Before 0.15, these had their `value` only in the message. The patterns are the words of those versions.
 _OLD_MESSAGES: Final = {
@@ -17,6 +20,10 @@ def upgrade(pack: AgendaPack) -> AgendaPack:
     diagnostics = tuple(map(_with_value, pack.diagnostics))
     if diagnostics != pack.diagnostics:
         pack = pack.model_copy(update={"diagnostics": diagnostics})
+    if minor_version(pack.schema_version) < _FIRST_WITH_FLAGS:
+        from agendaparse.matching.exempt import with_renewed_flags  # slow to import
+
+        pack = with_renewed_flags(pack)
     motions = (motion for minutes in pack.minutes for item in minutes.items for motion in item.motions)
     is_unworded = any(motion.kind == "substantive" and not motion.text for motion in motions)  # as before 0.20
     if not is_unworded or pack.corrections:  # a correction may have removed the wording

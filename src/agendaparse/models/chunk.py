@@ -11,7 +11,7 @@ MAX_CHARS: Final = 1500
 
 METADATA_KEYS: Final = (
     "id", "council", "committee", "date", "item_number", "item_title", "section_kind", "section_title", "heading_path",
-    "first_page", "last_page", "printed_page", "file", "sha256", "first_line", "last_line",
+    "first_page", "last_page", "printed_page", "file", "sha256", "first_line", "last_line", "exempt",
 )  # fmt: skip
 
 
@@ -23,7 +23,7 @@ class TextChunk(Displayed):
         text: Plain text, with an empty line between blocks. A table has one line per row and " | " between cells.
         metadata: `id`, `council`, `committee`, `date` (ISO), `item_number`, `item_title`, `section_kind`,
             `section_title`, `heading_path`, `first_page`, `last_page`, `printed_page`, `file`, `sha256`,
-            `first_line` and `last_line`. A value that is not known is None.
+            `first_line`, `last_line` and `exempt`. A value that is not known is None.
     """
 
     text: str

@@ -14,6 +14,7 @@ from agendaparse.document import Box, DocumentLayout, SourceLine
 from agendaparse.document.source_lines import source_lines_of
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.extractors.common.context import context_of
+from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.model_reader.confidential import exempt_entries, is_withheld
 from agendaparse.model_reader.earlier import Answers, stray_answers
 from agendaparse.model_reader.ground.paper import Reading, ground_paper
@@ -34,7 +35,6 @@ from agendaparse.model_reader.requests import (
 )
 from agendaparse.model_reader.text import NumberedEntry, NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
-from agendaparse.models.exempt import is_private
 from agendaparse.models.minute_links import MinutePosition, in_minutes, new_positions, relinked
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.models.seriousness import warnings_in
@@ -60,6 +60,7 @@ class _Rules(NamedTuple):
 
     @classmethod
     def of(cls, split: SplitPack, unchecked: Stages) -> _Rules:
+        unchecked = unchecked._replace(pack=with_exempt_flags(unchecked.pack))  # the merge keeps what was not sent
         return cls(split, unchecked, check_pack(unchecked).pack)
 
     @property
@@ -123,7 +124,7 @@ def _withheld_pages(rules: _Rules) -> set[int]:
     pages: set[int] = set()
     for paper, own in rules.papers():
         item = rules.pack.item(number) if (number := own.sections[0].agenda_item) else None
-        if (item and (item.exempt or (item.number, item.title) in closed)) or is_withheld(paper.pages, own):
+        if (item and (item.number, item.title) in closed) or is_withheld(own):
             pages.update(page.number for page in paper.pages)
     return pages
 
@@ -133,7 +134,7 @@ def _exempt_blocks(rules: _Rules) -> set[_Print]:
     blocks: set[_Print] = set()
     for paper, own in rules.papers():
         items = [item for minutes in own.minutes for item in minutes.items]
-        if any(map(is_private, items)):
+        if any(item.has_exempt_text for item in items):
             text = NumberedText(entries_of(paper.items, paper.pages[0], {}, paged=rules.split.layout.paged))
             blocks.update(map(_print_of, exempt_entries(items, text)))
     return blocks
@@ -235,7 +236,7 @@ def _ask_about_papers(
         asked.append((paper.place, section, question))
         if reader.ask is None or not reader.selection.includes(section):
             continue
-        is_confidential = any(page.number in withheld for page in paper.pages) or is_withheld(paper.pages, own)
+        is_confidential = any(page.number in withheld for page in paper.pages) or is_withheld(own)
         if is_confidential and not reader.selection.send_exempt:
             message = "The paper is marked confidential or exempt, so it was not sent."
             diagnostics.append(_diagnostic("model-withheld", message, section))

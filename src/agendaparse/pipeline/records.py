@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from agendaparse.document import DocumentLayout
 from agendaparse.extractors.common.context import context_of
+from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.models import AgendaPack
 from agendaparse.models.minute_links import MinutePosition
 from agendaparse.pipeline.check import check_readings, checked
@@ -45,7 +46,7 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
 
 
 def check_pack(stages: Stages) -> Stages:
-    """Apply the profile's names, mark what was called off, derive what follows, and run the checks."""
+    """Apply the profile's names, mark what was called off or is private, derive what follows, and run the checks."""
     ctx = context_of(stages.layout)
     pack = with_profile_names(stages.pack, ctx)
     pack = ctx.guarded(with_meeting_status, pack, stages.labelled, ctx.fresh()) or pack
@@ -53,6 +54,7 @@ def check_pack(stages: Stages) -> Stages:
         from agendaparse.matching.derived import History, with_derived_values  # an agenda loads no rules for minutes
 
         pack = ctx.guarded(with_derived_values, pack, History()) or pack
+    pack = with_exempt_flags(pack)  # not guarded: a result without its flags would pass private text on
     source = stages.layout.source
     pack = checked(pack, stages.labelled, ctx, stages.reread, is_excerpt=source.is_excerpt)
     return stages._replace(pack=with_typed_labels(pack, source.typed_labels))

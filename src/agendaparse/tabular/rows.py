@@ -20,6 +20,7 @@ from agendaparse.models.section import FRONT_KINDS
 from agendaparse.tabular.collect import Row, RowNode
 from agendaparse.tabular.definitions.schema import RECORD_TABLES
 from agendaparse.tabular.definitions.text_tables import TITLE_SEPARATOR
+from agendaparse.tabular.exempt_paths import exempt_paths, is_within
 from agendaparse.tabular.full_text import add_full_text
 from agendaparse.tabular.meeting_context import MeetingContext, context_of_pack
 from agendaparse.tabular.rag_rows import indicators
@@ -55,6 +56,9 @@ def rows_of(
         _add_work_plan(_under_item_of(pack_of(stop.record), pack, sections.section_of(stop.record)), stop)
     _add_sections(paper, stops["sections"], pack, sections)
     add_full_text(paper, pack)
+    exempt = set(exempt_paths(pack))
+    for row in paper.rows["paragraphs"]:
+        row["exempt"] = bool(exempt) and is_within(row["id"].partition("/")[2], exempt)
     for stop in stops["diagnostics"]:
         indexes = position_of(stop.record)
         paper.add_record(stop, minute=f"{paper.id}/minutes/{indexes[0]}/items/{indexes[1]}" if indexes else None)

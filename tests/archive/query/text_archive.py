@@ -7,6 +7,7 @@ from agendaparse.archive.storage.compression import compress
 from agendaparse.archive.storage.folder import json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.writing.writer import write_chunk
+from agendaparse.matching.exempt import with_exempt_flags
 
 
 def archive_of(folder, papers, council=None):
@@ -17,6 +18,7 @@ def archive_of(folder, papers, council=None):
         pack = paper if isinstance(paper, m.AgendaPack) else agendaparse.parse(paper.encode(), form="markdown")
         name, sha = source.rpartition("/")[2], pack.source.sha256
         pack = pack.model_copy(update={"source": pack.source.model_copy(update={"name": name})})
+        pack = with_exempt_flags(pack)  # as if it had been parsed under that name
         store.write(json_name(sha, "0"), compress(pack.to_json()))
         rows.append({"id": sha, "pack": sha, "name": name, "source": source, "status": "parsed",
                      "json": json_name(sha, "0"), "council": council})  # fmt: skip

@@ -3,13 +3,15 @@
 from collections.abc import Iterable, Iterator
 
 from agendaparse.archive.displays.motions import parties_of
-from agendaparse.archive.query.clause_verdicts import JudgedItem
+from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.meeting_records import CitedMinutes
 from agendaparse.archive.query.meetings import ArchivedMeeting
+from agendaparse.archive.query.private_items import items_with_private_titles
 from agendaparse.archive.query.rows import Row
-from agendaparse.archive.query.tables import load_pack
 from agendaparse.display import minutes_views
 from agendaparse.display.briefing import briefing, left_out
+from agendaparse.display.public import all_public, public
+from agendaparse.display.stand_ins import LEFT_OUT, minute_stand_in, with_notice
 from agendaparse.display.verdicts import departures
 from agendaparse.display.view import (
     MAX_PARTS,
@@ -29,7 +31,6 @@ from agendaparse.errors import SourceError
 from agendaparse.matching.meeting_papers import MeetingPapers
 from agendaparse.models import Minutes
 from agendaparse.models.citation import Citation
-from agendaparse.models.exempt import is_marked, public_minutes
 
 
 def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> DisplayPart:
@@ -38,37 +39,42 @@ def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> Displ
         if meeting._sets_of_minutes:
             body = _minutes(meeting, meeting._sets_of_minutes if with_exempt else _public_sets(meeting))
         else:
-            body = _briefing(meeting, meeting._papers if with_exempt else meeting._public_papers)
-        judged = meeting._judged_items if with_exempt else _public_verdicts(meeting)
+            body = _briefing(meeting, meeting._papers if with_exempt else public(meeting._papers))
     except SourceError as error:
         missing = "minutes" if len(meeting.tables["minutes"]) else "papers"
-        body = _titles(meeting, Line(f"Its {missing} cannot be shown. {error}", "flagged"))
-        judged = meeting._judged_items if with_exempt else []
+        body = _titles(meeting, Line(f"Its {missing} cannot be shown. {error}", "flagged"), with_exempt=with_exempt)
+    judged = [item for item in meeting._judged_items if with_exempt or all_public(item.verdicts)]
     title = joined((body_name(meeting.committee, meeting.council), meeting.council, short_date(meeting.date)))
     if len(body) == 1 and isinstance(body[0], DisplayPart):
         body = list(body[0].body)
     if part := departures([(item.title, item.verdicts) for item in judged]):
         body.insert(1 if isinstance(body[0], Heading) else 0, part)
-    conflicts = dict.fromkeys(Line(row["message"], "flagged") for row in meeting._conflicts)
+    messages = [row["message"] for row in meeting._conflicts]
+    is_cut = not with_exempt and _has_exempt_text(meeting)
+    if is_cut and messages:  # they quote both editions
+        messages = ["Two editions of its papers differ."]
+    conflicts = [Line(message, "flagged") for message in dict.fromkeys(messages)]
     files = _papers(meeting) if with_exempt else None  # the name of an exempt file may say too much
-    return DisplayPart(title, [*body, *conflicts, files], call="meeting.tables")
+    view = DisplayPart(title, [*body, *conflicts, files], call="meeting.tables")
+    return with_notice(view) if is_cut else view
+
+
+def _has_exempt_text(meeting: ArchivedMeeting) -> bool:
+    """Whether anything is exempt in the files that have its records."""
+    tables = (meeting.tables[name] for name in ("all_meetings", "all_sections"))
+    packs = {row["pack"] for table in tables for row in table.rows("pack")}
+    return exempt_rows(meeting.tables.catalogue).has_any_of(packs)
 
 
 def _public_sets(meeting: ArchivedMeeting) -> Iterator[CitedMinutes]:
-    """Its sets of minutes, without what was discussed in private. All of a set that is marked as exempt was."""
+    """Its sets of minutes, without private business. An exempt set has only its numbers, and no file."""
     for minutes, source in meeting._sets_of_minutes:
-        yield CitedMinutes(public_minutes(minutes, is_all_private=_is_marked(meeting, minutes, source)), source)
-
-
-def _is_marked(meeting: ArchivedMeeting, minutes: Minutes, source: Citation) -> bool:
-    return is_marked(load_pack(meeting.tables, source.pack), minutes)
-
-
-def _public_verdicts(meeting: ArchivedMeeting) -> list[JudgedItem]:
-    """The judged items that quote nothing exempt."""
-    if any(_is_marked(meeting, *cited) for cited in meeting._sets_of_minutes):
-        return []
-    return [item for item in meeting._judged_items if meeting._public_papers.filed[item.item_id].verdicts]
+        if shown := public(minutes):
+            yield CitedMinutes(shown, source)
+        else:
+            yield CitedMinutes(
+                Minutes(items=tuple(map(minute_stand_in, minutes.items))), Citation(source.pack, LEFT_OUT)
+            )
 
 
 def _minutes(meeting: ArchivedMeeting, sets: Iterable[CitedMinutes]) -> list[Content]:
@@ -102,9 +108,12 @@ def _briefing(meeting: ArchivedMeeting, papers: MeetingPapers) -> list[Content]:
     return [*opening, withheld, *briefing(papers), *([] if is_only_reports or withheld else _sources(meeting))]
 
 
-def _titles(meeting: ArchivedMeeting, why: Line) -> list[Content]:
+def _titles(meeting: ArchivedMeeting, why: Line, *, with_exempt: bool) -> list[Content]:
     """The items of a meeting whose stored results cannot be opened, from its tables alone."""
     items = sorted(_current_items(meeting), key=lambda row: row["position"] or 0)
+    if not with_exempt:
+        private = items_with_private_titles(meeting.tables, items)
+        items = [row | {"title": LEFT_OUT} if row["id"] in private else row for row in items]
     entries = [
         Entry(
             Line(row["title"] or "No title was read"), margin=row["number"] or "", style="ruled",
@@ -113,7 +122,12 @@ def _titles(meeting: ArchivedMeeting, why: Line) -> list[Content]:
         for row in items[:MAX_ROWS]
     ]  # fmt: skip
     others = not_shown(len(items) - MAX_ROWS, "item", 'meeting.tables["items"]')
-    return [*_opening(meeting, counted(len(items), "item"), why), *entries, others, *_sources(meeting)]
+    return [
+        *_opening(meeting, counted(len(items), "item"), why),
+        *entries,
+        others,
+        *(_sources(meeting) if with_exempt else []),
+    ]
 
 
 def _opening(meeting: ArchivedMeeting, counts: str, why: Line) -> tuple[Heading, Line]:
@@ -128,7 +142,7 @@ def _opening(meeting: ArchivedMeeting, counts: str, why: Line) -> tuple[Heading,
 
 
 def _current_items(meeting: ArchivedMeeting) -> list[Row]:
-    rows = meeting.tables["items"].rows("pack", "position", "number", "title", "page", "label", "first_line")
+    rows = meeting.tables["items"].rows("id", "pack", "position", "number", "title", "page", "label", "first_line")
     return [row for row in rows if row["pack"] not in meeting._superseded]
 
 

@@ -100,13 +100,13 @@ def _bodies(person: ArchivedPerson) -> list[str]:
 def person_view(person: ArchivedPerson) -> DisplayPart:
     """A person's page. One that was copied or unpickled has only what its fields hold."""
     source: PersonSource | None = person._source()
-    tables, attendance = source or (None, ())
+    tables, attendance, with_exempt = source or (None, (), True)
     spellings = [Line("; ".join(person.spellings)), *(Line(str(evidence), "faint") for evidence in person.evidence)]
     body = [
         _heading(person),
         *map(warning_about_name, person.warnings),
         _attendance(attendance, person.council),
-        _interests(person, tables),
+        _interests(person, tables, with_exempt=with_exempt),
         *_business(person, tables),
         _not_found(person),
         _meetings(person),
@@ -168,13 +168,13 @@ def _attendance_row(attendance: BodyAttendance, council: str | None) -> tuple[st
     return body, count, marks, away and f"away {away}"
 
 
-def _interests(person: ArchivedPerson, tables: Tables | None) -> DisplayPart | None:
+def _interests(person: ArchivedPerson, tables: Tables | None, *, with_exempt: bool) -> DisplayPart | None:
     accounts = distinct_interests(person.interests)
     accounts.sort(key=lambda account: account.rows[0].date or dt.date.min, reverse=True)
     shown = accounts[:MAX_ROWS]
     if shown and tables is not None:
         with suppress(SourceError):  # the archive has been rewritten or removed since the query
-            shown = with_sentences(tables, shown, person.name)
+            shown = with_sentences(tables, shown, person.name, with_exempt=with_exempt)
     sources = Sources()
     body: list[Content] = [_interest(account, person.council, sources) for account in shown]
     body.append(not_shown(len(accounts) - MAX_ROWS, "interest", "person.interests"))

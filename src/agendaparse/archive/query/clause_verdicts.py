@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from agendaparse.archive.query.private_items import items_with_exempt_text
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import FILE_COLUMNS
 from agendaparse.archive.query.tables import Tables
@@ -25,8 +26,7 @@ def judged_items(tables: Tables) -> list[JudgedItem]:
     files = tables.whole["files"]  # they are of no meeting
     rows = grouped(judged_clauses(tables, files.rows(*FILE_COLUMNS, "appendix")), "item_id")
     items = sorted(tables["items"].rows("id", "title", "position"), key=lambda item: item["position"] or 0)
-    papers = (tables[name].where(exempt=True) for name in ("agenda_items", "reports", "minutes"))
-    exempt = {row["item_id"] for table in papers for row in table.rows("item_id")}
+    exempt = items_with_exempt_text(tables)
     return [
         _judged(item, rows[item["id"]], item["id"] in exempt)
         for item in items

@@ -12,6 +12,7 @@ import pyarrow.compute as pc
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.indicators import INDICATOR_COLUMNS, history_order, indicator_ids
 from agendaparse.archive.query.citations import from_row
+from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
@@ -53,6 +54,7 @@ class RagPoint(ArchiveResult):
         citation: The page.
         as_at: The date that it reports on, by which a history is ordered.
         cells: The header and text of each column of its row.
+        exempt: Whether its paper is exempt.
     """
 
     date: dt.date | None
@@ -70,6 +72,7 @@ class RagPoint(ArchiveResult):
     citation: Citation = field(compare=False)
     as_at: dt.date | None = field(default=None, compare=False)
     cells: Mapping[str, str] | None = field(default=None, compare=False, repr=False)
+    exempt: bool = field(default=False, compare=False, repr=False)
 
     @property
     def due_date(self) -> dt.date | None:
@@ -161,6 +164,8 @@ def find_histories(
         refs = [printed for printed in _distinct(matching, "ref") if ref_key(printed) == ref_key(ref)]
         matching = matching.filter(is_in("ref", refs) if refs else is_in("title", _titles_with(ref, matching)))
     rows = sorted(_rows_of_indicators(matching.rows("id", "indicator_id"), of_bodies), key=history_order)
+    exempt = exempt_rows(tables.catalogue)
+    rows = [row | {"exempt": exempt.has(row["id"])} for row in rows]
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
     histories = [_history(same, files) for same in grouped(rows, "indicator_id").values()]
     return RagHistories(sorted(histories, key=lambda history: -len(history.points)))

@@ -91,12 +91,15 @@ def _repeats(rows: Sequence[DeclaredInterest], earlier: Sequence[DeclaredInteres
     return bool(rows[0].interest) and rows[0].interest == earlier[0].interest
 
 
-def with_sentences(tables: Tables, accounts: Sequence[InterestAccount], name: str) -> list[InterestAccount]:
+def with_sentences(
+    tables: Tables, accounts: Sequence[InterestAccount], name: str, *, with_exempt: bool
+) -> list[InterestAccount]:
     """Complete some accounts from the minutes in which they are declared, and from those of their business."""
     wanted = is_in("id", {row.declaration for account in accounts for row in account.rows})
     declarations = {row["id"]: row for row in tables["all_declarations"].filter(wanted).rows()}
     minutes = {key for row in declarations.values() for key in _minutes_of(row)}
     texts = tables["all_paragraphs"].filter(is_in("record", minutes)).rows()
+    texts = [row for row in texts if with_exempt or not row["exempt"]]
     by_minute = grouped(declarations.values(), "minute")
     listing = (row for row in texts if row["kind"] == "table" and row["record"] in by_minute)
     paragraphs = grouped((*(row for row in texts if "/paragraphs/" in row["id"]), *listing), "record")

@@ -16,32 +16,25 @@ from agendaparse.archive.query.tables import TableReader, Tables, cited_files
 from agendaparse.matching.attachments import PlacedReport, as_appendix
 from agendaparse.matching.meeting_papers import FiledRecords, ListedItem, MeetingPapers
 from agendaparse.matching.section_warnings import cited_sections
-from agendaparse.models import EarlierDecision, Minutes, Section
-from agendaparse.models.exempt import is_marked, is_private, is_stand_in, marked_sections, stand_in, withheld_of_item
+from agendaparse.models import EarlierDecision, Section
 from agendaparse.models.navigation import SectionIndex
 
 
 def meeting_papers(
-    records: StoredRecords,
-    agenda: TableReader,
-    date: dt.date | None,
-    judged: Sequence[JudgedItem],
-    *,
-    with_exempt: bool = True,
+    records: StoredRecords, agenda: TableReader, date: dt.date | None, judged: Sequence[JudgedItem]
 ) -> MeetingPapers:
     """Collect the papers of a meeting, whose current agenda has the rows `agenda`."""
-    filed = _filed(records, with_exempt=with_exempt)
+    filed = _filed(records)
     for item_id, decisions in _earlier_decisions(records, date).items():
-        filed[item_id].earlier += [decision for decision in decisions if with_exempt or not decision.exempt]
+        filed[item_id].earlier += decisions
     for item in judged:
-        if not any(map(is_stand_in, filed[item.item_id].sections)):
-            filed[item.item_id].verdicts += [verdict for verdict in item.verdicts if with_exempt or not verdict.exempt]
+        filed[item.item_id].verdicts += item.verdicts
     listed = [ListedItem(records.load(row), row["item_id"]) for row in records.in_order(agenda)]
     first_entries = {entry.key or id(entry): entry for entry in reversed(listed)}  # a supplement repeats its items
     return MeetingPapers([entry for entry in listed if first_entries[entry.key or id(entry)] is entry], filed, date)
 
 
-def _filed(records: StoredRecords, *, with_exempt: bool) -> dict[str | None, FiledRecords]:
+def _filed(records: StoredRecords) -> dict[str | None, FiledRecords]:
     """The records of a meeting by their `item_id`, in the order of its items."""
     tables = records.tables
     section_rows = records.in_order(tables["sections"])
@@ -58,23 +51,14 @@ def _filed(records: StoredRecords, *, with_exempt: bool) -> dict[str | None, Fil
         section = as_appendix(stored) if row["pack"] in appendices else stored
         filed[row["item_id"]].sections.append(section)
         sections[id(stored)] = section, filed[row["item_id"]]
-    withheld: set[int] = set()
-    if not with_exempt:
-        marked = {id(sections[key][0]) for pack in packs.values() for key in marked_sections(pack) if key in sections}
-        withheld = _withheld(tables, filed, marked)
 
     def section_of(row: Row) -> Section | None:
         index = indexes.get(row["pack"])
         return sections.get(id(index.section_of(records.load(row)) if index else None), (None, None))[0]
 
-    def is_shown(row: Row) -> bool:
-        """A record of no known section may be from any paper that is left out."""
-        section = section_of(row)
-        return id(section) not in withheld if section else not withheld
-
-    for row in filter(is_shown, report_rows):
+    for row in report_rows:
         filed[row["item_id"]].reports.append(PlacedReport(records.load(row), section_of(row)))
-    for row in filter(is_shown, records.in_order(tables["rag_rows"], "rag_table")):
+    for row in records.in_order(tables["rag_rows"], "rag_table"):
         filed[row["item_id"]].rag_tables.append(records.load(row))
     for key, pack in packs.items():
         for name in ("minutes", "work_plans"):
@@ -87,16 +71,7 @@ def _filed(records: StoredRecords, *, with_exempt: bool) -> dict[str | None, Fil
     for row in records.in_order(tables["minutes"]):
         if row["item_id"]:
             filed[row["item_id"]].minuted.append(records.load_minute(row))
-    for own in filed.values():
-        own.sections = [stand_in(section) if id(section) in withheld else section for section in own.sections]
     return filed
-
-
-def _withheld(tables: Tables, filed: Mapping[str | None, FiledRecords], marked: set[int]) -> set[int]:
-    """The identities of the sections that the public may not read, given those that are marked."""
-    closed = {row["item_id"] for row in tables["agenda_items"].where(exempt=True).rows("item_id")} - {None}
-    of_items = (withheld_of_item(own.sections, marked, is_closed=key in closed) for key, own in filed.items())
-    return set().union(*of_items)
 
 
 def _earlier_decisions(records: StoredRecords, date: dt.date | None) -> Mapping[str, list[EarlierDecision]]:
@@ -114,17 +89,9 @@ def _earlier_decisions(records: StoredRecords, date: dt.date | None) -> Mapping[
 
     def decision(row: Row) -> EarlierDecision:
         body, source = row["decided_by"] or row["committee"], str(citation(row, files))
-        return EarlierDecision(body, row["meeting_date"], row["text"], source, _is_exempt(records, row))
+        return EarlierDecision(body, row["meeting_date"], row["text"], source, row["exempt"])
 
     return {item_id: list(map(decision, latest[matter])) for item_id, matter in matters.items() if matter in latest}
-
-
-def _is_exempt(records: StoredRecords, decision: Row) -> bool:
-    """Whether a decision is from an exempt minute or paper. Its id starts as "HASH/minutes/0/items/4" if minuted."""
-    steps = decision["id"].split("/")
-    paper = records.load(decision | {"id": "/".join(steps[:3])})
-    is_minuted_in_private = isinstance(paper, Minutes) and is_private(paper.items[int(steps[4])])
-    return is_minuted_in_private or is_marked(records.pack(decision["pack"]), paper)
 
 
 def _of_latest_item(decisions: Sequence[Row]) -> list[Row]:

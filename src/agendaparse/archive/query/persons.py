@@ -96,6 +96,7 @@ class PersonSource(NamedTuple):
 
     tables: Tables
     attendance: Sequence[BodyAttendance]
+    with_exempt: bool = True
 
 
 @dataclass(frozen=True, slots=True)

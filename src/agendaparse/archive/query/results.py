@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from typing import Any, Self
 
+from agendaparse.display.public import public
 from agendaparse.display.view import DisplayPart
 from agendaparse.models.lists import Result
 
@@ -22,6 +23,13 @@ class ArchiveResult(Result):
         from agendaparse.archive.displays import list_view
 
         return list_view(records)
+
+
+@public.register
+def _public_result(result: ArchiveResult) -> object:
+    from agendaparse.archive.displays.public import public_part  # it imports every type of result
+
+    return public_part(result)
 
 
 class SourcedResult(ArchiveResult):

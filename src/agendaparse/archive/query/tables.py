@@ -18,6 +18,7 @@ from agendaparse.archive.query.agenda_applications import distinct_applications
 from agendaparse.archive.query.cited_names import cited_names
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
 from agendaparse.archive.query.editions import withdrawn_packs
+from agendaparse.archive.query.exempt_rows import FLAGGED_TABLES, exempt_rows
 from agendaparse.archive.query.frames import table_frame
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.paper_flags import with_paper_flags
@@ -120,7 +121,7 @@ class TableReader(ArchiveResult):
 
     def scanned(self) -> ds.Dataset:
         """Return the filtered rows as an Arrow dataset."""
-        if self._names_people:
+        if self._names_people or self._lacks_flags:
             return ds.dataset(self.to_arrow())
         return self.dataset if self.condition is None else self.dataset.filter(self.condition)
 
@@ -133,9 +134,18 @@ class TableReader(ArchiveResult):
         """Whether the names of people are filled in as the rows are read."""
         return self.name in PERSON_NAMES and self.compute is None and not self.keeps_spellings
 
+    @property
+    def _lacks_flags(self) -> bool:
+        """Whether `exempt` is completed as the rows are read. A view has not even the flags of its files."""
+        is_view = self.name not in RECORD_TABLES
+        return self.name in FLAGGED_TABLES and (is_view or not exempt_rows(self.catalogue).is_stored)
+
     def _read(self, columns: Sequence[str], read: Callable[..., pa.Table]) -> pa.Table:
         """Read some columns, or all, with a function that returns stored ones."""
         columns = columns or self.columns
+        if "exempt" in columns and self._lacks_flags:
+            stored = read(columns=list(dict.fromkeys([*columns, "id"])))
+            return exempt_rows(self.catalogue).completed(stored).select(columns)
         if not (self._names_people and (sources := name_sources(self.name, columns))):
             return read(columns=list(columns))
         stored = read(columns=list(dict.fromkeys([*columns, *sources])))
@@ -148,6 +158,8 @@ class TableReader(ArchiveResult):
             return self
         if self._names_people and any(name in str(condition) for name in PERSON_NAMES[self.name]):
             return replace(self, condition=condition, compute=cache(self.to_arrow))  # the parts lack the one name
+        if self.name in FLAGGED_TABLES and "exempt" in str(condition) and self._lacks_flags:
+            return replace(self, condition=condition, compute=cache(self.to_arrow))
         both = condition if self.condition is None else self.condition & condition
         return replace(self, condition=both)
 
@@ -543,7 +555,7 @@ def _preference(row: Mapping[str, Any], superseded: Container[str]) -> tuple[int
 
 def load_pack(tables: Tables, pack: str) -> AgendaPack:
     """Load the stored result of a pack for a meeting, which may have several. So each record names its file."""
-    loaded = tables.catalogue.store.read_pack(tables.json_names[pack])
+    loaded = exempt_rows(tables.catalogue).load(tables.json_names[pack])
     name_file(loaded, all_cited_files(tables.catalogue)[pack].name, pack)
     return loaded
 

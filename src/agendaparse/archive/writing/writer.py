@@ -22,6 +22,7 @@ from agendaparse.archive.storage.recovery import write_record
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
 from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.exempt_paths import exempt_paths
 from agendaparse.tabular.meeting_context import context_of_file
 from agendaparse.tabular.rows import file_columns, rows_of
 
@@ -73,7 +74,7 @@ def write_chunk(
         for name, rows in rows_of(pack, context).items():
             pending[name] += rows
         _convert(pending, parts, _BATCH_ROWS)
-        kept.append(row | file_columns(pack, context, row.get("name")))
+        kept.append(row | file_columns(pack, context, row.get("name")) | {"exempt_paths": exempt_paths(pack)})
     _convert(pending, parts, 1)
     if not kept:
         return lost

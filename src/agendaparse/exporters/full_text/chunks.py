@@ -5,7 +5,7 @@ import uuid
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import takewhile
+from itertools import groupby, takewhile
 from typing import NamedTuple
 
 from agendaparse.errors import UsageError
@@ -29,6 +29,7 @@ class _Span(NamedTuple):
     where: Sequence[Where]
     headings: tuple[str, ...]
     is_heading: bool
+    is_exempt: bool
 
     @property
     def introduces(self) -> bool:
@@ -52,7 +53,8 @@ def chunks_of(
     chunks = []
     seen: Counter[str] = Counter()
     for passage in passages_of(pack) if passages is None else passages:
-        for spans in _group_spans(_spans(passage, limit), limit):
+        runs = groupby(_spans(passage, limit), lambda span: span.is_exempt)  # a minute may be closed part-way
+        for spans in (spans for _, run in runs for spans in _group_spans(run, limit)):
             text = "\n\n".join(span.text for span in spans)
             metadata = _metadata(pack, passage, spans)
             key = f"{pack.source.sha256}\n{passage.section_index}\n{metadata['first_page']}\n{text}"
@@ -65,10 +67,12 @@ def chunks_of(
 def _spans(passage: Passage, max_chars: int) -> Iterator[_Span]:
     for block, headings in passage.with_headings():
         if block.table is not None:
-            yield from (_Span(text, where, headings, False) for text, where in _table_parts(block, max_chars))
+            yield from (
+                _Span(text, where, headings, False, block.exempt) for text, where in _table_parts(block, max_chars)
+            )
         else:
             parts = _split(block.full_text, max_chars)
-            yield from (_Span(text, block.where, headings, block.kind == "heading") for text in parts)
+            yield from (_Span(text, block.where, headings, block.kind == "heading", block.exempt) for text in parts)
 
 
 def _split(text: str, limit: int) -> Iterator[str]:
@@ -154,6 +158,7 @@ def _metadata(pack: AgendaPack, passage: Passage, spans: Sequence[_Span]) -> dic
         "file": file_of(passage.section) or pack.source.name,
         "sha256": pack.source.sha256,
         **line_columns(places),
+        "exempt": spans[0].is_exempt,
     }
 
 

@@ -61,7 +61,6 @@ class OutlineItem:
         body: The blocks under the heading.
         paragraphs, decisions, motions, declarations, applications, actions: What was found in `body`.
         context: What its sentences were judged against, to find the decisions without a cue.
-        exempt: Whether the press and public were excluded from it.
         is_opening: Whether it is the business above the first heading, in minutes whose headings were found.
         failure: The exception that stopped the labelling of its body, or None.
     """
@@ -80,7 +79,6 @@ class OutlineItem:
     applications: list[ApplicationText] = field(default_factory=list)
     actions: list[PrintedAction] = field(default_factory=list)
     context: ItemContext = field(default_factory=ItemContext)
-    exempt: bool = False
     is_opening: bool = False
     failure: Exception | None = None
 

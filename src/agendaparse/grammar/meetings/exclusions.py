@@ -17,9 +17,11 @@ from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import look_up, parse_int
 
 MAX_COVERED = 100  # entries under one heading or exclusion; the limit keeps the time linear
+MAX_RULE_CHARS = 600  # between the mention of a standing order and the words that are quoted from it
 
 _COUNTS = {"item": 1, "two": 2, "three": 3, "four": 4, "five": 5}
 _STEMS = ("exclu", "withdraw", "to leave", "private", "session", "gwahardd")
+_CLOSING_STEMS = ("private", "session", "camera", "to leave", "left", "withdr", "close")
 
 _EXCLUSION = regex.compile(
     r"""
@@ -30,6 +32,71 @@ _EXCLUSION = regex.compile(
     | \b (?:moved?|go|went) \s into \s (?:private|closed|confidential|exempt) \s session\b
     | \b (?:items?|business)\b [^.;]{0,40} \b be \s (?:taken|considered) \s in \s private\b
     | \b gwahardd\b .{0,40} \b cyhoedd\b
+    """,
+    regex.IX,
+)
+_IN_PRIVATE = r"""
+    (?: (?:in|into|to|entered|enter) \s (?:an?\s)? (?:private|closed|confidential|exempt) (?:\s\w+)? \s session
+      | in \s (?:private|camera) (?= \s*(?:$|[.,;:(]) | \s(?:to|for|at|as|due|because|under|and|with|from)\b ) )
+"""
+_CLOSING = regex.compile(  # only minutes say these; in an agenda they describe its parts
+    rf"""
+      \b (?:meeting|council|committee|board|cabinet|panel|members|councillors) \s (?:(?:then|now|was)\s){{0,2}}
+      (?: (?:continued|resumed|proceeded|reconvened|moved|went|passed|held) \s | (?=entered) ) {_IN_PRIVATE}
+    | \b (?:resolved|agreed) \b [^.;]{{0,40}} \b (?:(?:continue|proceed|move|go)s?\s|(?=enter)) {_IN_PRIVATE}
+    | \b (?:this|following|next|remaining|remainder|rest) \s [^.;]{{0,40}}  # The next item was heard in private
+      \b (?:taken|considered|discussed|heard|held|conducted|dealt\swith) \s {_IN_PRIVATE}
+    """,
+    regex.IX,
+)
+_CLOSED_TO_PUBLIC = regex.compile(
+    r"""
+    \b (?: meeting \s (?:(?:was|be|is|then|now)\s){0,2} closed | closed? \s the \s meeting )
+    \s to \s (?:(?:the|all|members|of)\s){0,4} (?:press|public) \b (?!\s(?:participation|question|speak|comment))
+    """,
+    regex.IX,
+)
+_PUBLIC_SPEAKING = regex.compile(
+    r"\b(?:opened\s(?:\w+\s){0,2}to\s(?:the\s)?public|public\s(?:forum|participation|question|speak)|open\sforum)",
+    regex.IX,
+)
+_PUBLIC_LEAVE = regex.compile(
+    r"\b(?:press|public)\s(?:(?:present|then)\s)?(?:to\s(?:leave|withdraw)|left|withdrew)\b", regex.IX
+)
+_CONFIDENTIAL = regex.compile(r"\b(?:confiden|sensitive|exempt|in\sprivate|(?:private|closed)\ssession)", regex.IX)
+_OTHER_MEETING = regex.compile(
+    r"""
+      \b (?:at|in|during) \s (?: its | their | the \s (?:next|last|previous|recent) | a \s (?:future|later|previous|recent)
+                               | the \s (?:jan|febr|march|april|may|ju[nl]|aug|sept|oct|nov|dec)\w* )
+      \s (?:\w+\s){0,3} meeting  # at its last meeting
+    | \b (?:last|next) \s (?:week|month|year) \b
+    | \b (?:reported|recalled|complained|said|told\s\w+) \s that \b .{0,80} \b (?:session|private|excluded) \b
+    """,
+    regex.IX,
+)
+_RULE = r"(?:standing\sorders?|procedure\srules?|constitution|terms\sof\sreference|policy)"
+_MAKES_RULE = regex.compile(
+    rf"""
+      \b (?<!as\s) (?:amend|adopt|new\b|revis|wording|draft|insert) [^.;]{{0,40}} \b {_RULE}  # a new standing order
+    | \b {_RULE} [^.;]{{0,40}} \b (?:be\s(?:amended|adopted|changed|revised)|read|state|say|provide|allow)s?\b
+    """,
+    regex.IX,
+)
+_POWER = regex.compile(r"\b(?:may|shall|can)\s(?:\w+,?\s){0,3}exclu", regex.IX)
+_DECIDED = regex.compile(r"^[^\"“‘]*\b(?:resolved|agreed|were|went|moved|proposed)\b", regex.IX)
+_CUE_ONLY = regex.compile(r"\b(?:resolved|agreed)(?:\sthat)?\W*$", regex.IX)
+_LISTS_SUBJECTS = regex.compile(  # "the following items: 9. Leases 10. Staffing", which the resolution must name
+    r"\bgeneral\ssubject\b | \b(?:items|namely)[:;,]\ \d+\.\ [^.\n]{1,120}\ \d+\.\ ", regex.IX
+)
+_FORMALITY = regex.compile(
+    r"""
+      \b (?: schedule\s12\s?a | exempt\sinformation | public\sinterest | information\s(?:relating|which|in\srespect)
+           | admission\sto\smeetings | government\s(?:\(\w+\)\s)?act ) \b  # the ground
+    | \b (?:meeting\s(?:\w+\s){0,2}(?:closed|ended|concluded|finished|rose|adjourned) | closed\sthe\smeeting
+           | left\sthe\s(?:meeting|room|chamber|hall) | no\s(?:(?:further|other)\sbusiness|members\sof\sthe\spublic) ) \b
+    | ^ \W* (?: (?: (?:it|this|the|motion|was|vote|all|in|favour|for|against|carried|unanimous(?:ly)?|agreed|resolved
+                    |approved|and|none|chair(?:man)?|signed|dated?|\d+) \b \W* )*  # Carried unanimously.
+              | (?:proposed|moved|seconded) (?:\sby|:) (?!.*\b(?:that|to)\b) .{0,80} ) $  # Proposed by Cllr Ash.
     """,
     regex.IX,
 )
@@ -193,12 +260,97 @@ def _exclusion_in(entry: Business, minuted: bool) -> str:
     is_titled = mentions_exclusion(entry.title)
     if is_titled and not minuted:
         return f"{entry.title} {entry.text}"
+    if minuted:
+        return " ".join(_minuted_exclusions(entry))
     lines = filter(mentions_exclusion, entry.text.splitlines())
-    found = [text for line in lines for _, text in sentences(line) if mentions_exclusion(text)]
-    if found and minuted and _NOT_PASSED.search(entry.text[entry.text.rindex(found[-1]) :]):
-        return ""
-    stated = (text for text in found if _OF_MEETING.search(text) and (not minuted or _PASSED.search(text)))
-    return " ".join(found if is_titled else stated)
+    found = (text for line in lines for _, text in sentences(line) if mentions_exclusion(text))
+    return " ".join(filter(_OF_MEETING.search, found))
+
+
+def _minuted_exclusions(minute: Business) -> list[str]:
+    """The sentences of a minute that close this meeting."""
+    lines = filter(_mentions_closing, minute.text.splitlines())
+    found = [text for line in lines for _, text in sentences(line) if _mentions_closing(text)]
+    if not found or _NOT_PASSED.search(minute.text[minute.text.rindex(found[-1]) :]):
+        return []
+    if mentions_exclusion(minute.title):
+        return found
+    return [text for text in found if _closes_this_meeting(text, minute)]
+
+
+def _mentions_closing(text: str) -> bool:
+    return mentions_exclusion(text) or _states_closing(text)
+
+
+def _states_closing(text: str) -> bool:
+    """Whether a text says that a meeting became private. The public may also leave because they have heard enough."""
+    if not contains_any(text.lower(), _CLOSING_STEMS):
+        return False
+    if _PUBLIC_LEAVE.search(text) and _CONFIDENTIAL.search(text):
+        return True
+    return bool(_CLOSING.search(text) or _CLOSED_TO_PUBLIC.search(text))
+
+
+def _closes_this_meeting(sentence: str, minute: Business) -> bool:
+    if not (_states_closing(sentence) or (_OF_MEETING.search(sentence) and _PASSED.search(sentence))):
+        return False
+    if _OTHER_MEETING.search(sentence) and not (_is_onward(sentence) or _THIS_ITEM.search(sentence)):
+        return False
+    before = minute.text[: minute.text.rindex(sentence)]
+    if _CLOSED_TO_PUBLIC.search(sentence) and not _CONFIDENTIAL.search(sentence):
+        return not _PUBLIC_SPEAKING.search(f"{minute.title} {before}")  # else only their turn to speak ends
+    return not _is_wording_of_rule(sentence, before[-MAX_RULE_CHARS:])
+
+
+def _is_wording_of_rule(sentence: str, before: str) -> bool:
+    """Whether a sentence makes a standing order, or follows the mention of one and records no decision of its own."""
+    if _MAKES_RULE.search(sentence):
+        return True
+    is_decided = _DECIDED.search(sentence) or _CUE_ONLY.search(before) or _states_closing(sentence)
+    return not is_decided and bool(_MAKES_RULE.search(before) or _POWER.search(before + sentence))
+
+
+def find_private_part(business: Sequence[Business], index: int) -> list[range]:
+    """The characters of an open minute's text that record business after the public were excluded.
+
+    The ground, the vote and the close of the meeting often follow an exclusion, and are no such business.
+    """
+    minute = business[index]
+    exclusions = _minuted_exclusions(minute)
+    if not exclusions or _is_for_other_items(" ".join(exclusions), business, index):
+        return []
+    if _LISTS_SUBJECTS.search(minute.text, minute.text.index(exclusions[0])):
+        return []
+    parts = []
+    is_closed = False
+    start = None
+    for offset, sentence in _sentences_of_lines(minute.text):
+        if sentence in exclusions:
+            is_closed = True
+        elif _READMITTED.search(sentence):
+            if start is not None:
+                parts.append(range(start, offset))
+            is_closed = False
+            start = None
+        elif is_closed and start is None and not _FORMALITY.search(sentence):
+            start = offset
+    return parts if start is None else [*parts, range(start, len(minute.text))]
+
+
+def _is_for_other_items(exclusion: str, business: Sequence[Business], index: int) -> bool:
+    """Whether an exclusion is only for later items, as when it is agreed at the start of a meeting."""
+    named = set(_named_numbers(exclusion))
+    if not named:
+        return "end of the meeting" in exclusion and not _is_onward(exclusion) and "until" not in exclusion
+    numbered = _items_numbered(named, business, index, [])
+    return bool(numbered) and index not in numbered
+
+
+def _sentences_of_lines(text: str) -> Iterator[tuple[int, str]]:
+    start = 0
+    for line in text.splitlines(keepends=True):
+        yield from ((start + offset, sentence) for offset, sentence in sentences(line.splitlines()[0]))
+        start += len(line)
 
 
 def _excluded_items(business: Sequence[Business], index: int, minuted: bool) -> list[int]:

@@ -20,8 +20,13 @@ _NAMED = regex.compile(
 )
 _NAMED_INITIALS = tuple("AaEeSs")  # a cheap test before `_NAMED`
 _HEADED = regex.compile(
-    rf"{APPENDIX}\b(?!\s*:\s*(?:{APPENDIX}|none|nil)\b)|(?:the\s+)?schedule(?:\s+(?:\d{{1,2}}|[a-z])\b|$)",
-    regex.IGNORECASE,
+    rf"""
+      {APPENDIX}\b (?!\s*:\s*(?:{APPENDIX}|none|nil)\b)
+    | (?:confidential|exempt|restricted|private) \s+ {APPENDIX}                # "Confidential Appendix A - Bids"
+      (?: \s+ (?:\d{{1,2}}[a-z]?|[a-z]|[ivx]{{1,4}}) )? \s* (?: $ | [-–—:] (?!\s*(?:none|nil|no|yes|n/a)\b) )
+    | (?:the\s+)? schedule (?: \s+ (?:\d{{1,2}}|[a-z])\b | $ )
+    """,
+    regex.IX,
 )
 _FILE = regex.compile(rf"(?:^\d+\s+|\s)[-–]\s?{APPENDIX}\b", regex.IGNORECASE)
 _LIST = regex.compile(rf"(?:\d{{1,2}}(?:\.\d{{0,2}})?[.)]?\s+)?(?:list\s+of\s+)?{APPENDICES}\W*", regex.IGNORECASE)

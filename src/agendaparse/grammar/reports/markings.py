@@ -28,6 +28,8 @@ _MARKING = regex.compile(
     \W* (?:
         (?: (?:this\ (?:report|paper|document|appendix)\ is | part\ \w+ | {_MARK}) \W+ )?
         (?:{_NOT_FOR_PUBLICATION}) \b .*                                        # Not for publication by virtue of ...
+      | by\ virtue\ of\ paragraph [^.]{{1,60}} schedule\ 12\ ?a \b              # By virtue of paragraph(s) 3 ...
+        (?: \ (?:of|to)\ the\ local\ government\ act [^.,]{{0,30}} )? \W*
       | (?: (?:classification|status|access(?:\ level)?|open\W+(?:or\ )?exempt | this\ \w+\ is) \W+ (?:fully\ )? )?
         {_MARK}                                                                 # Classification: Exempt
         (?: \W+ (?:minutes|report|appendix|annex|paper|document|information|draft) (?:\ \w{{1,2}})? )?  # Exempt minutes

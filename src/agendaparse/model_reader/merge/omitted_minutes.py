@@ -14,7 +14,6 @@ from agendaparse.model_reader.merge.omitted_motions import with_omitted_motions
 from agendaparse.model_reader.merge.omitted_records import omitted_records
 from agendaparse.model_reader.merge.placement import PlacedMinute
 from agendaparse.model_reader.text import Position
-from agendaparse.models.exempt import is_private
 
 _LISTED_FIELDS: tuple[ItemField, ...] = ("declarations", "motions", "actions", "applications")
 
@@ -66,7 +65,7 @@ def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinu
 def with_exempt_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
     """Add the exempt minutes, which the model was not shown. An answer without minutes stays empty."""
     answered = {entry for draft in drafts for entry in range(draft.start.entry, draft.end.entry + 1)}
-    exempt = (heading for heading, _ in rules if is_private(heading.record) and heading.start < heading.end)
+    exempt = (heading for heading, _ in rules if heading.record.has_exempt_text and heading.start < heading.end)
     unseen = [
         ItemDraft(*heading) for heading in exempt if answered.isdisjoint({heading.start.entry, heading.end.entry})
     ]

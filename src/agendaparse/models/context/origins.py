@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from itertools import repeat
+from itertools import chain, repeat
 from operator import is_
 from typing import TYPE_CHECKING, Any, Final, NamedTuple, cast
 
@@ -31,10 +31,10 @@ from agendaparse.models.meeting import Meeting
 from agendaparse.models.methods import deferred
 from agendaparse.models.minute_links import in_item, position_of
 from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Resolution, Vote
-from agendaparse.models.navigation import SectionIndex, meeting_date
+from agendaparse.models.navigation import SectionIndex, file_of, meeting_date
 from agendaparse.models.rag import RagRow, RagTable
 from agendaparse.models.report import Recommendation, Report
-from agendaparse.models.section import Section
+from agendaparse.models.section import FRONT_KINDS, Section
 from agendaparse.models.workplan import WorkPlan
 from agendaparse.utils.grouping import group_by
 
@@ -95,7 +95,9 @@ def pass_on_origins(pack: AgendaPack) -> None:
     """Set the origin of the records of a pack that is being built."""
     own = _origin_of_pack(pack)
     all_minutes = _records(pack, "minutes")
-    diagnostics = [_with_origin(_with_heading(found, all_minutes), own) for found in _records(pack, "diagnostics")]
+    of_diagnostics = own._replace(is_exempt=_has_exempt_text(pack))  # which a message may quote
+    headed = (_with_heading(found, all_minutes) for found in _records(pack, "diagnostics"))
+    diagnostics = [_with_origin(found, of_diagnostics) for found in headed]
     _set_if_changed(pack, "diagnostics", diagnostics)
     by_minutes = group_by(diagnostics, lambda found: found.minutes_index)
     later = Origin(own.sha256, own.file, is_later_pack=True)
@@ -103,7 +105,12 @@ def pass_on_origins(pack: AgendaPack) -> None:
     has_later_pack = any(section.in_later_pack for section in _records(pack, "sections"))
     sections = SectionIndex(pack)
 
+    fronts = (section for section in _records(pack, "sections") if section.kind in FRONT_KINDS)
+    exempt_agendas = {file_of(section) for section in fronts if section.exempt and not section.in_later_pack}
+
     def origin_of_paper(paper: object) -> Origin:
+        if isinstance(paper, AgendaItem) and file_of(paper) in exempt_agendas:
+            return own._replace(is_exempt=True)
         return _for_paper(paper, later if has_later_pack and _is_in_later_pack(paper, sections) else own)
 
     mentions = mentions_by_record(pack, origin_of_paper)
@@ -118,6 +125,20 @@ def pass_on_origins(pack: AgendaPack) -> None:
                 paper = PaperText(section.blocks or ())
             placed.append(_with_origin(record, origin, paper, mentions))
         _set_if_changed(pack, name, placed)
+
+
+def _has_exempt_text(pack: AgendaPack) -> bool:
+    papers = (paper for name in ("minutes", "reports", "rag_tables", "work_plans") for paper in _records(pack, name))
+    items = (item for minutes in _records(pack, "minutes") for item in _records(minutes, "items"))
+    return any(map(_is_exempt, chain(_records(pack, "sections"), papers, items)))
+
+
+def _is_exempt(record: object) -> bool:
+    """Whether the records in another may be private. `model_copy` accepts any value for its fields."""
+    values = vars(record)
+    if isinstance(record, MinuteItem):
+        return record.exempt or any(getattr(paragraph, "exempt", False) for paragraph in record.paragraphs or ())
+    return bool(values.get("exempt" if isinstance(record, Section) else "in_exempt_section"))
 
 
 def renew_origins(record: WithParent) -> None:
@@ -256,7 +277,10 @@ def _inside(record: WithParent, origin: Origin) -> Origin:
     """The origin of the records in the lists of another."""
     values = vars(record)
     where = values.get("where") or origin.parent_where
-    return origin._replace(parent_type=type(record).__name__, parent_title=values.get("title"), parent_where=where)
+    is_exempt = origin.is_exempt or _is_exempt(record)
+    return origin._replace(
+        parent_type=type(record).__name__, parent_title=values.get("title"), parent_where=where, is_exempt=is_exempt
+    )
 
 
 def _for_children(origin: Origin, name: str, count: int) -> list[Origin]:

@@ -88,6 +88,7 @@ class Origin(NamedTuple):
         motion: For a vote, its motion.
         namesakes: For a person, the names with their surname in the attendance or the membership, if there are several.
         mentions: For a record that names people, those of each surname that its pack spells in several ways.
+        is_exempt: Whether the record around it is exempt, even in part. For a diagnostic, whether any of its pack is.
     """
 
     sha256: str | None = None
@@ -106,6 +107,7 @@ class Origin(NamedTuple):
     motion: ParentMotion | None = None
     namesakes: tuple[str, ...] = ()
     mentions: Mentions = ()
+    is_exempt: bool = False
 
     @property
     def is_in_pack(self) -> bool:

@@ -10,6 +10,7 @@ from agendaparse.extractors.resolve import resolve_minutes
 from agendaparse.matching.appendix_titles import entry_with_label, is_only_label
 from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, agendas_in_order
 from agendaparse.matching.copies.records import MIN_SAME_TEXT, Copy, describe, find_copies
+from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.matching.notices import change_in, notice_in, with_status
 from agendaparse.matching.papers import label_in
 from agendaparse.matching.titles import spaced_stem
@@ -59,6 +60,7 @@ def merge_packs(packs: Sequence[AgendaPack], *, are_attachments: bool = False) -
         for diagnostic in relinked(pack.diagnostics, new_positions(pack.minutes, merged.minutes))
     )
     merged = merged.model_copy(update={"source": _merged_source(ordered), "diagnostics": (*diagnostics, *from_files)})
+    merged = with_exempt_flags(merged)  # only now are the papers of an item, and its agenda, together
     return merged.model_copy(update={"quality": merged_quality(merged)}) if all(p.quality for p in ordered) else merged
 
 

@@ -7,6 +7,7 @@ from agendaparse.tabular.definitions.columns import (
     DATE,
     DECIMAL,
     DECIMALS,
+    EXEMPT,
     FILE,
     INTEGER,
     ITEM_ID,
@@ -106,13 +107,14 @@ DECISION_CLAUSES: Final = define_record_table(
         ("kind", TEXT, "`resolved`, `recommended` or `noted`."),
         ("pounds", DECIMALS, "The sums of money that it prints."),
         WARNING_CODES,
+        EXEMPT,
         *_SOURCE,
         PAPER_NEEDS_REVIEW,
         ("decision", TEXT, "The decision it is in.", "decisions.id"),
         ITEM_ID,
         MATTER_ID,
     ],
-    brief="title clause_label text kind pounds",
+    brief="title clause_label text kind pounds exempt",
     label="text",
 )
 

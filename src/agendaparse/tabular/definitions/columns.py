@@ -202,6 +202,7 @@ PAPER_NEEDS_REVIEW: Final = (
     BOOLEAN,
     "True if parsing its own paper gave a warning; null if not known.",
 )
+EXEMPT: Final = ("exempt", BOOLEAN, "True if it is exempt, or was taken in private.")
 WARNING_CODES: Final = ("warning_codes", TEXT, "Codes of its minute's warnings, separated by semicolons; or empty.")
 NAME: Final = (
     "name",

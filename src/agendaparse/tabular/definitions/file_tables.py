@@ -66,6 +66,7 @@ FILES = define_table(
         ("agenda_item", TEXT, "For a report or appendix published alone, the agenda item it was matched to."),
         ("item_title", TEXT, "Title of that item, or of the report that an appendix is attached to."),
         ("appendix", TEXT, "For a file that is only an appendix, its heading and file name; else null."),
+        ("exempt_paths", TEXTS, "The paths in its JSON of what is exempt; null for an earlier release."),
         (
             "version",
             TEXT,

@@ -6,6 +6,7 @@ from agendaparse.tabular.definitions.columns import (
     BOOLEAN,
     DATE,
     DECIMALS,
+    EXEMPT,
     FILE,
     FILE_NAME,
     INTEGER,
@@ -71,6 +72,7 @@ DECISIONS: Final = define_record_table(
             "`meeting_date` is the date of the decision.",
         ),
         WARNING_CODES,
+        EXEMPT,
         ("ayes", INTEGER, "Printed number of votes for."),
         ("noes", INTEGER, "Printed number of votes against."),
         ("abstentions", INTEGER, "Printed number of abstentions."),
@@ -85,7 +87,7 @@ DECISIONS: Final = define_record_table(
         ITEM_ID,
         MATTER_ID,
     ],
-    brief="number title text kind basis warning_codes",
+    brief="number title text kind basis exempt warning_codes",
     label="text",
 )
 

@@ -4,6 +4,7 @@ from typing import Final
 
 from agendaparse.tabular.definitions.columns import (
     BOOLEAN,
+    EXEMPT,
     INTEGER,
     ITEM_ID,
     LOCATIONS,
@@ -43,6 +44,7 @@ TEXT_TABLES: Final = (
             ("model_parts", TEXTS, "The parts that were taken from the model's answer."),
             ("needs_review", BOOLEAN, "True if parsing it gave a warning; null if not known."),
             ("in_later_pack", BOOLEAN, "True if it is in the pack of a second meeting in the same file."),
+            EXEMPT,
             ("meeting", TEXT, "The meeting of the pack it was published in.", "meetings.id"),
             ITEM_ID,
             ("records", TEXTS, "The ids of the minutes, reports, plans and agenda items that were read from it."),
@@ -103,6 +105,7 @@ TEXT_TABLES: Final = (
             ("kind", TEXT, f"One of {', '.join(f'`{kind}`' for kind in TEXT_KINDS)}."),
             ("agenda_item", TEXT, "Number of its agenda item. In minutes, the item that the minute names, if any."),
             ("item_title", TEXT, "Title of its agenda item or minute."),
+            EXEMPT,
             ("record_table", TEXT, "Table of the record it belongs to."),
             ("record", TEXT, "`id` of that record."),
             ITEM_ID,

@@ -28,6 +28,7 @@ class HitMaker:
         self._query = query
         self._parts = scope.parts
         self._files = scope.files
+        self._is_exempt = scope.exempt_test()
         self._row_at = scope.read([match.id for match in matches])
 
     def hits(self) -> list[Hit]:
@@ -39,12 +40,14 @@ class HitMaker:
         hits = []
         for index, match in enumerate(self._matches):
             row = on_one_page(self._row(index), self._query)
-            hit = Hit(**self._plain_fields(row, match), **self._snippet_fields(row, match))
+            hit = Hit(**self._plain_fields(row, match), **self._snippet_fields(row, match), exempt=self._is_exempt(row))
             hits.append(_with_differences(hit, typed, self._query))
         return hits
 
     def _fields_with(self, index: int, name: str) -> Mapping[str, object]:
         """One field of a hit, with the others that need no further work."""
+        if name == "exempt":  # which may need a stored result
+            return {name: self._is_exempt(self._row_at(index))}
         fields_of = self._snippet_fields if name in _SNIPPET_FIELDS else self._plain_fields
         return fields_of(self._row(index), self._matches[index])
 

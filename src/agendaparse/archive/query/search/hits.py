@@ -13,6 +13,7 @@ from agendaparse.archive.query.search.index import item_key
 from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
+from agendaparse.display.public import all_public, public
 from agendaparse.display.view import DisplayPart
 from agendaparse.models.citation import Citation
 from agendaparse.models.lists import RecordList, RecordTuple, Result
@@ -65,6 +66,7 @@ class Hit(_ReadLater):
         missing: For a near match, the words that it lacks.
         spellings: For a near match, each typed word that it has a close spelling of, with that spelling.
         other_items: The `item_id` at each other meeting that its file was published for.
+        exempt: Whether it is exempt, or was taken in private.
     """
 
     kind: str
@@ -87,6 +89,7 @@ class Hit(_ReadLater):
     missing: tuple[str, ...] = ()
     spellings: tuple[tuple[str, str], ...] = ()
     other_items: tuple[str, ...] = ()
+    exempt: bool = False
 
     def __post_init__(self) -> None:
         """Without a snippet, use the start of the text."""
@@ -184,3 +187,31 @@ class SearchResults(RecordList[Hit]):
     def near(self) -> RecordList[Hit]:
         """If there are few matches, the best texts that lack a word or have a close spelling."""
         return RecordList.of(Hit)
+
+
+@public.register
+def _public_hit(hit: Hit) -> Hit | None:
+    return None if hit.exempt else hit
+
+
+@public.register
+def _public_item(item: ItemHits) -> ItemHits | None:
+    hits = all_public(item.hits)
+    if len(hits) == len(item.hits):
+        return item
+    return ItemHits(RecordTuple(hits), item.more) if hits else None
+
+
+@public.register
+def _public_results(found: SearchResults) -> SearchResults | None:
+    """A spelling is suggested only if a public near match has it, because it may be a word of an exempt paper."""
+    hits, near = all_public(found), all_public(found.near)
+    is_spelling_public = not found.suggestion or any(hit.spellings for hit in near)
+    if len(hits) == len(found) and len(near) == len(found.near) and is_spelling_public:
+        return found
+    if not hits and not near:
+        return None
+    shown = SearchResults(hits)
+    shown.more = found.more
+    shown.near = RecordList.of(Hit, near)
+    return shown

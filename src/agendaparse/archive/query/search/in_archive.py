@@ -12,6 +12,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.cited_names import cited_names
+from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.known_records import known_records
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search.archive_index import ROW_BITS, OnProgress, SearchIndex
@@ -123,6 +124,11 @@ class _ArchiveScope:
             )
         block = cache(lambda number: rows.slice(number * _BLOCK_ROWS, _BLOCK_ROWS).to_pylist())
         return lambda index: block(index // _BLOCK_ROWS)[index % _BLOCK_ROWS]
+
+    def exempt_test(self) -> Callable[[Row], bool]:
+        """Return what tells whether a row of `paragraphs` is exempt."""
+        exempt = exempt_rows(self._tables.catalogue)
+        return lambda row: exempt.has(row["id"])
 
     def _paragraphs(self, row_ids: Sequence[int]) -> pa.Table:
         """The rows with some ids, in the order of those. Each chunk is read once."""

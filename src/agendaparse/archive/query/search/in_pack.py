@@ -6,6 +6,7 @@ Only the rows of `paragraphs` are built. The other tables of an archive, and the
 import sqlite3
 import weakref
 from collections.abc import Callable, Sequence
+from operator import itemgetter
 
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search.hits import SearchResults
@@ -60,6 +61,9 @@ class _PackScope:
 
     def read(self, row_ids: Sequence[int]) -> Callable[[int], Row]:
         return [self._rows[row_id] for row_id in row_ids].__getitem__
+
+    def exempt_test(self) -> Callable[[Row], bool]:
+        return itemgetter("exempt")
 
 
 def _paragraphs(pack: AgendaPack) -> list[Row]:

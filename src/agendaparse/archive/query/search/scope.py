@@ -110,3 +110,6 @@ class Scope(Protocol):
 
         A row in a minute also has that minute's printed number, as `minute_number`.
         """
+
+    def exempt_test(self) -> Callable[[Row], bool]:
+        """Return what tells whether such a row is exempt. It does not keep the index alive."""

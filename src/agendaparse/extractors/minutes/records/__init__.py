@@ -91,7 +91,6 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
         title=heading.title,
         agenda_item=heading.reference,
         group=heading.group,
-        exempt=heading.exempt,
         level=heading.level,
         paragraphs=tuple(
             MinuteParagraph(label=paragraph.label, text=paragraph.text, where=_cite(paragraph.blocks, ctx))

@@ -1,0 +1,140 @@
+"""Which rows of an archive are exempt.
+
+The stored flags are those of each file alone, and an earlier release stored none. So they are completed as a table is
+read: a paper is also exempt if another file closes its item, or has the exempt report that it is attached to.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable
+from typing import Final
+
+import pyarrow as pa
+import pyarrow.compute as pc
+
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.storage.arrow_tables import with_column
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.storage.migrations import stored_columns
+from agendaparse.matching.exempt import with_exempt_sections
+from agendaparse.matching.exempt.papers import is_exempt_by_item
+from agendaparse.matching.names import ID_HASH_CHARS
+from agendaparse.models import AgendaPack
+from agendaparse.tabular.exempt_paths import exempt_paths, is_within
+
+FLAGGED_TABLES: Final = frozenset({"sections", "minutes", "resolutions", "paragraphs", "decisions", "decision_clauses"})
+"""The tables whose column `exempt` is completed."""
+
+
+def exempt_rows(catalogue: Catalogue) -> ExemptRows:
+    """Return what is exempt in a snapshot of an archive."""
+    if (key := ("exempt rows",)) not in catalogue.lookup_tables:
+        catalogue.lookup_tables[key] = ExemptRows(catalogue)
+    found: ExemptRows = catalogue.lookup_tables[key]
+    return found
+
+
+class ExemptRows:
+    """Tests rows by their `id`. A stored result is opened only if its own row of `files` does not say enough.
+
+    Packs are keyed by the prefix of their hash, with which each `id` starts.
+    """
+
+    def __init__(self, catalogue: Catalogue) -> None:
+        """Read the flags of the files, and the sections of the items that may be exempt."""
+        self._store = catalogue.store
+        files = stored_columns(catalogue, "files", "pack", "json", "exempt_paths", "appendix")
+        files = files.filter(pc.field("json").is_valid())
+        rows = {row["pack"][:ID_HASH_CHARS]: row for row in files.to_pylist()}
+        self._json_names = {key: row["json"] for key, row in rows.items()}
+        self._older = {key for key, row in rows.items() if row["exempt_paths"] is None}
+        self._own_paths = {
+            key: frozenset(row["exempt_paths"] or ()) for key, row in rows.items() if key not in self._older
+        }
+        self._paths: dict[str, frozenset[str]] = {}
+
+        agenda = stored_columns(catalogue, "agenda_items", "item_id", "exempt").filter(pc.field("exempt"))
+        self._closed_items = set(agenda["item_id"].drop_null().to_pylist())
+        sections = stored_columns(catalogue, "sections", "id", "pack", "kind", "item_id", "exempt")
+        sections = sections.filter(pc.field("item_id").is_valid())
+        sections = _with_kinds_as_filed(sections, files)
+        reports = sections.filter((pc.field("kind") == "report") & pc.coalesce(pc.field("exempt"), pc.scalar(True)))
+        doubtful = sections.filter(is_in("item_id", self._closed_items.union(reports["item_id"].to_pylist())))
+        self._by_item = grouped(doubtful.to_pylist(), "item_id")
+        self._unflagged: dict[str, list[Row]] = defaultdict(list)  # by pack: the sections that another file may close
+        for item, own in self._by_item.items():
+            if item in self._closed_items or len({_key(section["id"]) for section in own}) > 1:
+                for section in own:
+                    if not section["exempt"]:
+                        self._unflagged[_key(section["id"])].append(section)
+
+    @property
+    def is_stored(self) -> bool:
+        """Whether the stored columns are complete."""
+        return not self._older and not self._unflagged
+
+    def has(self, row_id: str) -> bool:
+        """Whether the row with an `id` is exempt."""
+        key, _, path = row_id.partition("/")
+        paths = self._paths_of(key)
+        return bool(paths) and is_within(path, paths)
+
+    def has_part_of(self, row_id: str) -> bool:
+        """Whether a record, or a whole pack, is exempt even in part."""
+        key, _, path = row_id.partition("/")
+        start = f"{path}/" if path else ""
+        return self.has(row_id) or any(other.startswith(start) for other in self._paths_of(key))
+
+    def has_any_of(self, packs: Iterable[str]) -> bool:
+        """Whether anything in some packs is exempt."""
+        return any(self._paths_of(pack[:ID_HASH_CHARS]) for pack in packs)
+
+    def completed(self, rows: pa.Table) -> pa.Table:
+        """Fill the column `exempt` of some rows."""
+        return with_column(rows, "exempt", pa.chunked_array([list(map(self.has, rows["id"].to_pylist()))], pa.bool_()))
+
+    def load(self, json_name: str) -> AgendaPack:
+        """Load a stored result, with the flags that it has from other files."""
+        pack = self._store.read_pack(json_name)
+        by_item = self._exempt_by_item(pack.source.sha256[:ID_HASH_CHARS])
+        return with_exempt_sections(pack, by_item) if by_item else pack
+
+    def _paths_of(self, key: str) -> frozenset[str]:
+        if key not in self._paths:
+            if self._exempt_by_item(key):
+                self._paths[key] = frozenset(exempt_paths(self.load(self._json_names[key])))
+            else:
+                self._paths[key] = self._paths_alone(key)
+        return self._paths[key]
+
+    def _paths_alone(self, key: str) -> frozenset[str]:
+        if key in self._older and key not in self._own_paths:
+            self._own_paths[key] = frozenset(exempt_paths(self._store.read_pack(self._json_names[key])))
+        return self._own_paths.get(key, frozenset())
+
+    def _exempt_by_item(self, key: str) -> set[int]:
+        """The indexes of the sections of a pack that are exempt because of their item."""
+        return {
+            int(section["id"].rpartition("/")[2])
+            for section in self._unflagged.get(key, ())
+            if is_exempt_by_item(
+                section["kind"],
+                is_closed=section["item_id"] in self._closed_items,
+                has_exempt_report=any(map(self._is_exempt_report, self._by_item[section["item_id"]])),
+            )
+        }
+
+    def _is_exempt_report(self, section: Row) -> bool:
+        key, _, path = section["id"].partition("/")
+        return section["kind"] == "report" and path in self._paths_alone(key)
+
+
+def _with_kinds_as_filed(sections: pa.Table, files: pa.Table) -> pa.Table:
+    """A file that is only an appendix may have been taken for a report, when it was parsed alone."""
+    appendices = files.filter(pc.field("appendix").is_valid())["pack"].combine_chunks()
+    is_appendix = pc.and_(pc.is_in(sections["pack"], appendices), pc.equal(sections["kind"], "report"))
+    return with_column(sections, "kind", pc.if_else(is_appendix, "appendix", sections["kind"]))
+
+
+def _key(row_id: str) -> str:
+    return row_id.partition("/")[0]

@@ -1,0 +1,91 @@
+"""Decide which sections are exempt: by their own marks, by those of their file, or by their item."""
+
+from collections.abc import Container, Iterator, Sequence
+from itertools import groupby, islice
+
+from agendaparse.grammar.reports.markings import (
+    TITLE_BLOCKS,
+    TOP_BLOCKS,
+    is_private_file,
+    may_be_marked,
+    mentions_exemption,
+    read_markings,
+)
+from agendaparse.models import AgendaPack, Report, Section, SectionBlock
+from agendaparse.models.agenda import full_numbers
+from agendaparse.models.navigation import SectionIndex, file_of, parsed_file
+from agendaparse.models.section import FRONT_KINDS
+from agendaparse.models.typed_queries import number_key
+from agendaparse.utils.grouping import group_by
+
+
+def exempt_sections(pack: AgendaPack, index: SectionIndex, corrected: Container[int]) -> set[int]:
+    """The identities of the exempt sections of a pack. Those in `corrected` keep their flag."""
+    marked = {id(section) for section in pack.sections if section.exempt}
+    marked |= {id(section) for section in _marked_sections(pack, index) if id(section) not in corrected}
+    numbered = zip(pack.agenda, full_numbers(pack.agenda), strict=True)
+    closed = {number_key(number) for item, number in numbered if item.exempt and number}
+    exempt = set(marked)
+    undecided = (section for section in pack.sections if id(section) in marked or id(section) not in corrected)
+    for key, own in group_by(undecided, _item_of).items():
+        has_exempt_report = any(section.kind == "report" and id(section) in marked for section in own)
+        exempt.update(
+            id(section)
+            for section in own
+            if is_exempt_by_item(section.kind, is_closed=key in closed, has_exempt_report=has_exempt_report)
+        )
+    return exempt
+
+
+def is_exempt_by_item(kind: str, *, is_closed: bool, has_exempt_report: bool) -> bool:
+    """Whether a paper needs no mark, because its item is closed or it is attached to an exempt report."""
+    if kind in ("appendix", "other"):
+        return is_closed or has_exempt_report
+    return is_closed and kind not in (*FRONT_KINDS, "blank")
+
+
+def _item_of(section: Section) -> str:
+    """The key of a section's item on the first agenda; empty if it has none."""
+    return "" if section.in_later_pack else number_key(section.agenda_item or "")
+
+
+def _marked_sections(pack: AgendaPack, index: SectionIndex) -> Iterator[Section]:
+    reports = group_by(pack.reports, lambda report: id(index.section_of(report)))
+    for name, sections in group_by(pack.sections, file_of).items():
+        source = parsed_file(pack, name)
+        is_private = is_private_file(source.title or "")
+        is_pack = any(section.kind in FRONT_KINDS for section in sections)  # its name may only say what it lacks
+        is_named = not is_pack and mentions_exemption((source.name or "").replace("_", " "))
+        for section in sections:
+            if section.kind != "blank" and (is_private or _is_marked(section, reports[id(section)], is_named=is_named)):
+                yield section
+
+
+def _is_marked(section: Section, reports: Sequence[Report], *, is_named: bool) -> bool:
+    """Whether a paper has a mark. A report that says it is public may have "Exempt" as its subject."""
+    if any(report.exempt for report in reports) or may_be_marked((section.watermark or "").splitlines()):
+        return True
+    if section.kind in FRONT_KINDS:  # an agenda also lists its exempt items
+        return any(read_markings(_lines(section.blocks[:TOP_BLOCKS])[:TOP_BLOCKS]))
+    is_public = any(report.exempt is False for report in reports)
+    return _has_marked_page(section) or (not is_public and (is_named or _opens_with_mark(section)))
+
+
+def _opens_with_mark(section: Section) -> bool:
+    """Whether a paper is marked in its title or at its top. That of an attachment may be further down."""
+    lines = _lines(section.blocks[:TITLE_BLOCKS])
+    is_attached = section.kind in ("appendix", "other")
+    return may_be_marked([section.title or "", *lines[:TOP_BLOCKS]]) or (
+        is_attached and any(read_markings(lines[:TITLE_BLOCKS]))
+    )
+
+
+def _has_marked_page(section: Section) -> bool:
+    """Whether a later page starts with a mark, as an exempt annex does that was not split from its report."""
+    pages = groupby(section.blocks, lambda block: block.where[0].page if block.where else None)
+    tops = (_lines(list(islice(blocks, TOP_BLOCKS)))[:TOP_BLOCKS] for _, blocks in islice(pages, 1, None))
+    return section.kind != "minutes" and any(any(read_markings(lines)) for lines in tops)
+
+
+def _lines(blocks: Sequence[SectionBlock]) -> list[str]:
+    return [line for block in blocks for line in block.full_text.replace(" | ", ": ").splitlines()[:TITLE_BLOCKS]]

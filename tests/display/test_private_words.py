@@ -1,0 +1,175 @@
+"""No page and no request to a model has a private word, whatever type of result it is made from."""
+
+import pkgutil
+from contextlib import suppress
+from dataclasses import fields, is_dataclass
+from importlib import import_module
+
+import pytest
+
+import agendaparse
+from agendaparse import models as m
+from agendaparse.archive.displays.public import public_part
+from agendaparse.archive.query.results import ArchiveResult
+from agendaparse.display.public import public
+from agendaparse.errors import UsageError
+from agendaparse.models.context.parents import WithParent
+from agendaparse.models.displayed import Displayed
+from tests.archive.query.text_archive import archive_of
+from tests.display.private_papers import COUNCIL, EARLIER, MINUTES, PAPERS, PUBLIC, SECRET
+from tests.model_reader.samples import Scripted
+
+CALLS = ("decisions", "actions", "attendance_by_status", "chunks")
+SEARCHES = (SECRET, PUBLIC, "offer", "Zorrel", "complaint")
+
+
+@pytest.fixture(scope="module")
+def files(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("papers")
+    for name, text in (PAPERS | EARLIER).items():
+        (folder / name).write_text(text, "utf-8")
+    return {name: folder / name for name in PAPERS | EARLIER}
+
+
+@pytest.fixture(scope="module")
+def pack(files):
+    return agendaparse.parse([files[name] for name in PAPERS])
+
+
+@pytest.fixture(scope="module")
+def archive(files, tmp_path_factory):
+    packs = {f"/{'march' if name in PAPERS else 'january'}/{name}": agendaparse.parse(files[name]) for name in files}
+    return archive_of(tmp_path_factory.mktemp("archive"), packs, COUNCIL)
+
+
+@pytest.fixture(scope="module")
+def results(files, pack, archive):
+    """Everything with `to_html` that can be reached from some packs and from the queries of an archive."""
+    meetings = [archive.meeting(date=date) for date in ("2031-03-11", "2031-01-14")]
+    roots = [
+        pack, *(agendaparse.parse(files[name]) for name in EARLIER), *meetings, archive, *archive.tables.values(),
+        *(holder.papers_for(item) for holder in (pack, meetings[0]) for item in holder.agenda),
+        *(holder.search(words) for holder in (pack, archive) for words in SEARCHES),
+        *(archive.timeline(words) for words in (SECRET, "offer", "Depot", "Allotment Rents")),
+        *(archive.person(name) for name in ("Ash", "Elm", SECRET)),
+        archive.rag_history(title="bids"), *archive.chunks(), archive.check(), agendaparse.Profile(),
+    ]  # fmt: skip
+    found = {}
+    while roots:
+        value = roots.pop()
+        if isinstance(value, Displayed) and id(value) not in found:
+            found[id(value)] = value
+            roots += parts_of(value)
+        elif type(value) in (tuple, list):
+            roots += value
+    return list(found.values())
+
+
+def parts_of(result):
+    kind = type(result)
+    if kind.__name__ in ("Archive", "Tables", "TableReader"):
+        return [result.tables] if kind.__name__ == "Archive" else []
+    names = [
+        *getattr(kind, "model_fields", ()),
+        *(field.name for field in (fields(kind) if is_dataclass(kind) else ())),
+    ]
+    names += [name for name in dir(kind) if name[0] != "_" and "property" in type(vars_of(kind, name)).__name__]
+    parts = [getattr(result, name) for name in names if not name.startswith("model_") and name != "where"]
+    parts += [getattr(result, name)() for name in CALLS if callable(vars_of(kind, name))]
+    return [*parts, *(result if isinstance(result, tuple | list) else ())]
+
+
+def vars_of(kind, name):
+    return next((vars(base)[name] for base in kind.__mro__ if name in vars(base)), None)
+
+
+def page_of(result):
+    """Its page in lower case, or None if it refuses in the right words."""
+    try:
+        return result.to_html().lower()
+    except UsageError as error:
+        assert "with_exempt=True" in f"{error} {error.remedy}"
+        return None
+
+
+def types_with_pages():
+    for module in pkgutil.walk_packages(agendaparse.__path__, "agendaparse."):
+        if module.name.split(".")[1] in ("archive", "batch", "inspection", "model_reader", "models"):
+            with suppress(ImportError):  # an extra is missing
+                import_module(module.name)
+    kinds = [Displayed]
+    for kind in kinds:
+        kinds += [sub for sub in kind.__subclasses__() if sub.__module__.startswith("agendaparse.")]
+    return {kind for kind in kinds if not kind.__subclasses__() or kind.__name__ == "Hit"}
+
+
+def test_no_page_has_a_private_word(results):
+    pages = [(result, page_of(result)) for result in results]
+    assert {repr(result)[:200] for result, page in pages if SECRET.lower() in (page or "")} == set()
+
+    with_public_word = {type(result).__name__ for result, page in pages if PUBLIC.lower() in (page or "")}
+    assert with_public_word >= {
+        "Action", "AgendaPack", "ArchivedMeeting", "ArchivedPerson", "ClauseVerdict", "Declaration", "Hit", "ItemHits",
+        "ItemPapers", "MinuteItem", "MinuteParagraph", "Minutes", "Motion", "RagHistory", "RagRow", "RagTable",
+        "Recommendation", "RecordTuple", "Report", "Resolution", "SearchResults", "Section", "SectionBlock", "Table",
+        "TableReader", "TextChunk", "Timeline", "TimelineEvent", "Vote",
+    }  # fmt: skip
+
+
+def test_a_type_that_the_papers_do_not_give_refuses_or_has_no_words_of_its_own(results):
+    def is_filtered(kind):
+        chooser = public_part if issubclass(kind, ArchiveResult) else public
+        by_origin = public.dispatch(WithParent)  # which the other records in papers show to work
+        return chooser.dispatch(kind) not in (chooser.dispatch(object), by_origin)
+
+    untried = types_with_pages() - set(map(type, results))
+    assert {kind.__name__ for kind in untried if is_filtered(kind)} <= {"ModelUse", "PageRange", "WorkPlan"}
+
+
+def test_a_page_says_what_it_leaves_out_and_has_it_on_request(pack, archive):
+    (minutes,) = pack.minutes
+    meeting = archive.meeting(date="2031-03-11")
+    for result in (
+        pack, minutes, minutes.items[2], minutes.decisions(), minutes.items[4].motions[0], pack.sections, pack.reports,
+        pack.search("offer"), meeting, meeting.papers_for(5), archive.search(SECRET), archive.timeline("offer"),
+        archive.person("Ash"), archive.tables.decisions,
+    ):  # fmt: skip
+        assert "Left out of this page" in result.to_html()
+        assert SECRET in result.to_html(with_exempt=True)
+    assert "Left out" not in minutes.items[1].to_html()
+
+
+def test_the_open_part_of_a_minute_stays(pack):
+    item = pack.minutes[0].items[2]
+    for result in (pack, item, item.resolutions, item.resolutions[0], pack.section_of(pack.minutes[0])):
+        assert "rents be frozen" in result.to_html()
+
+
+@pytest.mark.parametrize("record", [m.Motion(text="That it be sold."), m.Clause(label="a", text="It be sold.")])
+def test_a_record_that_cannot_tell_refuses(record):
+    assert page_of(record) is None
+    assert "be sold" in record.to_html(with_exempt=True)
+
+
+def test_chunks_hits_and_rows_have_everything_and_say_what_is_exempt(pack, archive):
+    flagged = [[(chunk.text, chunk.metadata["exempt"]) for chunk in holder.chunks()] for holder in (pack, archive)]
+    flagged += [
+        [(hit.text, hit.exempt) for hit in holder.search(f"{SECRET} OR {PUBLIC}")] for holder in (pack, archive)
+    ]
+    for name in ("decisions", "decision_clauses", "resolutions", "paragraphs"):
+        flagged.append([(row["text"], row["exempt"]) for row in archive.tables[name].rows("text", "exempt")])
+    flagged.append(archive.sql("select text, exempt from paragraphs").fetchall())
+    flagged.append(pack.to_frame("decisions")[["text", "exempt"]].to_numpy().tolist())
+    for texts in flagged:
+        assert {is_exempt for text, is_exempt in texts if SECRET in text} == {True}
+        assert {is_exempt for text, is_exempt in texts if PUBLIC in text} == {False}
+    assert all(SECRET not in row["text"] for row in archive.tables.paragraphs.where(exempt=False).rows("text"))
+
+
+def test_no_request_to_a_model_has_a_private_word(tmp_path):
+    bound = "\n\n".join(PAPERS[name] for name in PAPERS if "Appendix" not in name and name != "Minutes.md")
+    model = Scripted("{}")
+    for text in (bound, MINUTES, *EARLIER.values()):
+        agendaparse.parse(text.encode(), form="markdown", model=agendaparse.ModelSettings(model, answers=tmp_path))
+    prompts = "".join(request.prompt for request in model.requests)
+    assert (SECRET in prompts, PUBLIC in prompts) == (False, True)
