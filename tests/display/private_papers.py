@@ -56,7 +56,8 @@ def debate(word):
     return (
         f"Councillor Ann Ash declared a personal interest as a friend of Mr {word}.\n\n"
         f"Councillor Bo Elm moved, seconded by Councillor Cy Yew, that the {word} offer be accepted.\n\n"
-        "For: Councillors Ann Ash and Bo Elm\n\nAgainst: Councillor Cy Yew\n\nThe motion was carried by 3 votes to 1.\n\n"
+        "For: Councillors Ann Ash and Bo Elm\n\nAgainst: Councillor Cy Yew\n\n"
+        "The motion was carried by 3 votes to 1.\n\n"
         f"RESOLVED that:\n\n(a) the {word} offer be accepted; and\n\n(b) Mr {word} be told.\n\n"
         f"Action: The Clerk to write to Mr {word}.\n\n{priced(word)}\n"
     )

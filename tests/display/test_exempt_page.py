@@ -1,6 +1,9 @@
 """A page that is sent to others has no word of an exempt paper. Each secret here is a wombat."""
 
+from io import BytesIO
+
 import pytest
+from pikepdf import Pdf
 from reportlab.lib.styles import getSampleStyleSheet
 from reportlab.platypus import PageBreak, Paragraph, SimpleDocTemplate, Table
 
@@ -8,6 +11,8 @@ import agendaparse
 from tests.archive.query.text_archive import archive_of
 from tests.cli.commands import run
 from tests.display.briefing_papers import AGENDA, COUNCIL, PAPERS, minutes, report
+from tests.readers.pdf.build import pdf_of
+from tests.readers.pdf.build import text as drawn_text
 
 CLOSED_AGENDA = f"{AGENDA}\n## Exempt Items\n\n6. Sale of the Depot\n"
 RATED = (
@@ -140,3 +145,68 @@ def test_a_private_pack_has_only_its_agenda():
     source = pack.source.model_copy(update={"title": "(Private Pack)Agenda Document for Cabinet"})
     assert "wombat" in pack.to_html()
     assert_withheld(pack.model_copy(update={"source": source}), "Allotment Rents")
+
+
+def pack_of_pages(*pages):
+    """A PDF with a line of text for each part of a page."""
+    pdf = Pdf.new()
+    for page in pages:
+        content = "".join(drawn_text(line, y=790 - 30 * row) for row, line in enumerate(page.split("|")))
+        source = Pdf.open(BytesIO(pdf_of(content)))
+        pdf.pages.extend(source.pages)
+    pdf.save(file := BytesIO())
+    return agendaparse.parse(file.getvalue(), ocr=False)
+
+
+FRONT_PAGE = "Ambry District Council|Cabinet|6 May 2031 at 7 pm|AGENDA|1. Apologies|2. Minutes|3. Pier Lease"
+REPORT_PAGE = "Report to: Cabinet|Date: 6 May 2031|Subject: Pier Lease|Report of: Clerk|Recommendation|That {} be paid."
+
+
+def test_a_report_under_the_stamp_with_its_ground_is_left_out():
+    stamp = "By virtue of paragraph(s) 3 of Part 1 of Schedule 12A."
+    body = "|".join(["Background", *["The pier was let for ten years, and the tenant has kept it well."] * 6])
+    pack = pack_of_pages(FRONT_PAGE, f"{stamp}|{REPORT_PAGE.format('the wombat')}|{body}")
+    assert [section.kind for section in pack.sections] == ["front_sheet", "report"]
+    assert pack.reports[0].exempt
+    assert_withheld(pack, "Pier Lease")
+
+
+@pytest.mark.parametrize("heading", ["Confidential Appendix A", "EXEMPT APPENDIX 2 - Bids", "Confidential Annex"])
+def test_an_appendix_with_a_mark_before_its_name_is_left_out_alone(heading):
+    appendix = f"{heading}|The wombat bid was the highest of the three that came.|The valuer expects less."
+    pack = pack_of_pages(FRONT_PAGE, REPORT_PAGE.format("the rent"), appendix)
+    assert [(section.kind, section.exempt) for section in pack.sections[1:]] == [("report", False), ("appendix", True)]
+    assert ("the rent be paid" in pack.to_html(), "wombat" in pack.to_html()) == (True, False)
+
+
+def test_a_report_is_left_out_for_a_mark_in_the_margin_of_a_late_page():
+    def margin(canvas, document):
+        if document.page > 2:
+            canvas.drawString(200, 20, "Elmbury Borough Council - Confidential")
+
+    style = getSampleStyleSheet()["Normal"]
+    pages = (Paragraph(f"The wombat bid for lot {lot} was opened in March. " * 30, style) for lot in "ABCDEF")
+    SimpleDocTemplate(file := BytesIO()).build([part for page in pages for part in (page, PageBreak())], margin, margin)
+    assert all(section.exempt for section in agendaparse.parse(file.getvalue()).sections)
+
+
+def test_the_attachment_of_an_exempt_report_is_left_out_whatever_its_kind():
+    pack = agendaparse.AgendaPack(
+        source={"sha256": "0" * 64},
+        agenda=[{"number": "1", "title": "Pier"}],
+        sections=[
+            {"kind": "report", "agenda_item": "1", "watermark": "CONFIDENTIAL"},
+            {"kind": "other", "agenda_item": "1", "title": "Letter from the wombat"},
+        ],
+    )
+    assert_withheld(pack, "Pier")
+
+
+def test_a_meeting_does_not_quote_an_exempt_edition_in_a_warning(tmp_path):
+    open_text = minutes("11 March 2031", "the bid be refused")
+    papers = {
+        "/a/Minutes.md": open_text,
+        "/a/Exempt minutes.md": open_text.replace("the bid", "the £91,000 wombat bid"),
+    }
+    meeting = archive_of(tmp_path, papers, COUNCIL).meeting()
+    assert_withheld(meeting, "Left out of this page")

@@ -47,7 +47,8 @@ def results(files, pack, archive):
     """Everything with `to_html` that can be reached from some packs and from the queries of an archive."""
     meetings = [archive.meeting(date=date) for date in ("2031-03-11", "2031-01-14")]
     roots = [
-        pack, *(agendaparse.parse(files[name]) for name in EARLIER), *meetings, archive, *archive.tables.values(),
+        pack, *(agendaparse.parse(files[name]) for name in EARLIER), *meetings, archive.meetings(), archive,
+        *archive.tables.values(),
         *(holder.papers_for(item) for holder in (pack, meetings[0]) for item in holder.agenda),
         *(holder.search(words) for holder in (pack, archive) for words in SEARCHES),
         *(archive.timeline(words) for words in (SECRET, "offer", "Depot", "Allotment Rents")),
@@ -74,7 +75,7 @@ def parts_of(result):
         *(field.name for field in (fields(kind) if is_dataclass(kind) else ())),
     ]
     names += [name for name in dir(kind) if name[0] != "_" and "property" in type(vars_of(kind, name)).__name__]
-    parts = [getattr(result, name) for name in names if not name.startswith("model_") and name != "where"]
+    parts = [getattr(result, name, None) for name in names if not name.startswith("model_") and name != "where"]
     parts += [getattr(result, name)() for name in CALLS if callable(vars_of(kind, name))]
     return [*parts, *(result if isinstance(result, tuple | list) else ())]
 
@@ -88,7 +89,8 @@ def page_of(result):
     try:
         return result.to_html().lower()
     except UsageError as error:
-        assert "with_exempt=True" in f"{error} {error.remedy}"
+        if "with_exempt=True" not in error.remedy:
+            raise
         return None
 
 
@@ -130,7 +132,8 @@ def test_a_page_says_what_it_leaves_out_and_has_it_on_request(pack, archive):
     (minutes,) = pack.minutes
     meeting = archive.meeting(date="2031-03-11")
     for result in (
-        pack, minutes, minutes.items[2], minutes.decisions(), minutes.items[4].motions[0], pack.sections, pack.reports,
+        pack, minutes, minutes.items[2], minutes.decisions(), minutes.items[4].motions[0],
+        pack.sections[-1], pack.reports,
         pack.search("offer"), meeting, meeting.papers_for(5), archive.search(SECRET), archive.timeline("offer"),
         archive.person("Ash"), archive.tables.decisions,
     ):  # fmt: skip
@@ -170,6 +173,6 @@ def test_no_request_to_a_model_has_a_private_word(tmp_path):
     bound = "\n\n".join(PAPERS[name] for name in PAPERS if "Appendix" not in name and name != "Minutes.md")
     model = Scripted("{}")
     for text in (bound, MINUTES, *EARLIER.values()):
-        agendaparse.parse(text.encode(), form="markdown", model=agendaparse.ModelSettings(model, answers=tmp_path))
+        agendaparse.parse(text.encode(), form="markdown", model=model, answers=tmp_path)
     prompts = "".join(request.prompt for request in model.requests)
     assert (SECRET in prompts, PUBLIC in prompts) == (False, True)

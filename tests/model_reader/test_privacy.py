@@ -77,16 +77,16 @@ def test_the_title_of_a_file_decides_whether_its_papers_are_sent(tmp_path, title
     with Pdf.open(BytesIO(pdf_of(text("The tenant has paid no rent.")))) as pdf:
         pdf.docinfo["/Title"] = title
         pdf.save(tmp_path / "pack.pdf")
-    agendaparse.parse(tmp_path / "pack.pdf", model=agendaparse.ModelSettings(model, answers=tmp_path / "answers"))
+    agendaparse.parse(tmp_path / "pack.pdf", model=model, answers=tmp_path / "answers")
     assert bool(model.requests) == is_sent
 
 
 def test_the_request_for_starts_does_not_show_a_confidential_page(tmp_path):
     model, path = Scripted("{}"), FIXTURES / "packs" / "marlbeck-committee" / "pack.pdf"
-    agendaparse.parse(path, model=agendaparse.ModelSettings(model, answers=tmp_path / "public"))
+    agendaparse.parse(path, model=model, answers=tmp_path / "public")
     assert model.requests[0].key.endswith("starts")
     assert not any("This report is not for publication" in request.prompt for request in model.requests)
-    agendaparse.parse(path, model=agendaparse.ModelSettings(model, answers=tmp_path / "all", send_exempt=True))
+    agendaparse.parse(path, model=agendaparse.ModelSettings(model, send_exempt=True), answers=tmp_path / "all")
     assert any("This report is not for publication" in request.prompt for request in model.requests)
 
 
@@ -104,7 +104,8 @@ def test_hidden_text_is_not_sent(tmp_path, hidden):
     model = Scripted("{}")
     agendaparse.parse(
         pdf_of(f"{text('The tenant has paid no rent.')} {hidden}"),
-        model=agendaparse.ModelSettings(model, answers=tmp_path),
+        model=model,
+        answers=tmp_path,
     )
     (request,) = model.requests
     assert "The tenant" in request.text
@@ -148,13 +149,7 @@ def test_papers_are_withheld_until_the_public_return(tmp_path, items, is_sent):
         source = Pdf.open(BytesIO(pdf_of(content)))
         pack.pages.extend(source.pages)
     pack.save(tmp_path / "pack.pdf")
-    assert (
-        not agendaparse.parse(
-            tmp_path / "pack.pdf", model=agendaparse.ModelSettings(model, answers=tmp_path / "answers")
-        )
-        .item("5")
-        .exempt
-    )
+    assert not agendaparse.parse(tmp_path / "pack.pdf", model=model, answers=tmp_path / "answers").item("5").exempt
     assert any("Quigley" in request.prompt for request in model.requests) == is_sent
 
 
@@ -219,7 +214,7 @@ def test_the_request_for_starts_does_not_show_an_exempt_minute(tmp_path):
         source = Pdf.open(BytesIO(pdf_of(content)))
         pack.pages.extend(source.pages)
     pack.save(tmp_path / "pack.pdf")
-    agendaparse.parse(tmp_path / "pack.pdf", model=agendaparse.ModelSettings(model, answers=tmp_path / "answers"))
+    agendaparse.parse(tmp_path / "pack.pdf", model=model, answers=tmp_path / "answers")
     assert model.requests[0].key.endswith("starts")
     assert any("the pier be let" in request.text for request in model.requests)
     assert not any("Quigley" in request.prompt for request in model.requests)

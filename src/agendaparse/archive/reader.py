@@ -369,7 +369,7 @@ class Archive(ArchiveResult):
         """
         if sha256 not in self.tables.json_names:
             raise KeyError(f"The archive has no pack {sha256!r}. {how_to_name_pack(self.tables['files'], sha256)}")
-        return self.store.read_pack(self.tables.json_names[sha256])
+        return exempt_rows(self.tables.catalogue).load(self.tables.json_names[sha256])
 
     def packs(self) -> Iterator[AgendaPack]:
         """Load every pack, one at a time."""

@@ -20,6 +20,7 @@ from agendaparse.grammar.reports.decision_records import names_decision_record
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.label_words import CLOSING_FIELDS
 from agendaparse.grammar.reports.labels import is_generic_title, is_release_status, read_label, split_labels
+from agendaparse.grammar.reports.markings import is_marking
 from agendaparse.grammar.reports.nil_values import NOTHING
 from agendaparse.grammar.text import contains_any, stems_of
 from agendaparse.grammar.vocabulary import cached
@@ -171,6 +172,8 @@ def line_features(text: str) -> Features:
     line = text[:MAX_CHARS]
     words = text.count(" ") + 1
     is_prose = words > MAX_TITLE_WORDS or (words >= MIN_SENTENCE_WORDS and line.endswith(".") and not line.isupper())
+    if is_prose and line.lower().startswith(("by virtue", "not for")) and is_marking(line):
+        return frozenset()  # the ground of an exemption is a sentence, but heads the paper below it
     if (
         is_prose
         and ":" not in line

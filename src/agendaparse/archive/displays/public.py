@@ -9,6 +9,7 @@ from typing import Final
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.exempt_rows import ExemptRows, exempt_rows
 from agendaparse.archive.query.history import RagHistory, RagPoint
+from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.persons import ArchivedPerson, DeclaredInterest, PersonSource
 from agendaparse.archive.query.private_items import items_with_private_titles
 from agendaparse.archive.query.tables import TableReader, Tables
@@ -36,6 +37,12 @@ def public_part(result: object) -> object:
 @public_part.register
 def _sizes_of_tables(tables: Tables) -> Tables:
     return tables
+
+
+@public_part.register
+def _listed_meeting(meeting: ArchivedMeeting) -> ArchivedMeeting:
+    """A list has only its names and date. Its own page is filtered by `meeting_view`."""
+    return meeting
 
 
 @public_part.register

@@ -12,7 +12,7 @@ from agendaparse.archive.query.clause_verdicts import JudgedItem
 from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.meeting_records import StoredRecords
 from agendaparse.archive.query.rows import Row, grouped
-from agendaparse.archive.query.tables import TableReader, Tables, cited_files
+from agendaparse.archive.query.tables import TableReader, cited_files
 from agendaparse.matching.attachments import PlacedReport, as_appendix
 from agendaparse.matching.meeting_papers import FiledRecords, ListedItem, MeetingPapers
 from agendaparse.matching.section_warnings import cited_sections

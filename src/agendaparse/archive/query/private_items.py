@@ -9,9 +9,9 @@ from agendaparse.archive.query.tables import Tables
 
 
 def items_with_exempt_text(tables: Tables) -> set[str]:
-    """The items of a meeting whose report or minute is exempt, the minute even in part."""
+    """The items of a meeting with an exempt recommendation, or with a minute that is exempt even in part."""
     exempt = exempt_rows(tables.catalogue)
-    reports = {row["item_id"] for row in tables["reports"].rows("id", "item_id") if exempt.has(row["id"])}
+    reports = {row["item_id"] for row in tables["recommendations"].rows("id", "item_id") if exempt.has(row["id"])}
     minutes = [row for row in tables["minutes"].rows("id", "item_id") if exempt.has_part_of(row["id"])]
     items = tables["items"].filter(is_in("minute", [row["id"] for row in minutes]))  # one may record several items
     return reports | {row["item_id"] for row in minutes} | {row["id"] for row in items.rows("id")}

@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from agendaparse.archive.query.tables import Tables, load_pack
+from agendaparse.archive.query.exempt_rows import exempt_rows
+from agendaparse.archive.query.tables import Tables
 from agendaparse.exporters.full_text.chunks import chunks_of
 from agendaparse.exporters.full_text.passages import Passage, passages_of
 from agendaparse.matching.names import ID_HASH_CHARS
@@ -18,7 +19,7 @@ def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:
     hidden = tables.withdrawn | {row["pack"] for row in tables["copies"].where(whole_file=True).rows("pack")}
     files = {row["pack"]: row for row in tables["files"].rows() if row["json"] and row["pack"] not in hidden}
     for sha256, row in files.items():
-        pack = load_pack(tables, sha256)
+        pack = exempt_rows(tables.catalogue).load(row["json"])
         context = context_of_file(pack, row)
         passages = (
             passage

@@ -66,7 +66,8 @@ _PUBLIC_LEAVE = regex.compile(
 _CONFIDENTIAL = regex.compile(r"\b(?:confiden|sensitive|exempt|in\sprivate|(?:private|closed)\ssession)", regex.IX)
 _OTHER_MEETING = regex.compile(
     r"""
-      \b (?:at|in|during) \s (?: its | their | the \s (?:next|last|previous|recent) | a \s (?:future|later|previous|recent)
+      \b (?:at|in|during) \s (?: its | their | the \s (?:next|last|previous|recent)
+                               | a \s (?:future|later|previous|recent)
                                | the \s (?:jan|febr|march|april|may|ju[nl]|aug|sept|oct|nov|dec)\w* )
       \s (?:\w+\s){0,3} meeting  # at its last meeting
     | \b (?:last|next) \s (?:week|month|year) \b
@@ -93,7 +94,8 @@ _FORMALITY = regex.compile(
       \b (?: schedule\s12\s?a | exempt\sinformation | public\sinterest | information\s(?:relating|which|in\srespect)
            | admission\sto\smeetings | government\s(?:\(\w+\)\s)?act ) \b  # the ground
     | \b (?:meeting\s(?:\w+\s){0,2}(?:closed|ended|concluded|finished|rose|adjourned) | closed\sthe\smeeting
-           | left\sthe\s(?:meeting|room|chamber|hall) | no\s(?:(?:further|other)\sbusiness|members\sof\sthe\spublic) ) \b
+           | left\sthe\s(?:meeting|room|chamber|hall)
+           | no\s(?:(?:further|other)\sbusiness|members\sof\sthe\spublic) ) \b
     | ^ \W* (?: (?: (?:it|this|the|motion|was|vote|all|in|favour|for|against|carried|unanimous(?:ly)?|agreed|resolved
                     |approved|and|none|chair(?:man)?|signed|dated?|\d+) \b \W* )*  # Carried unanimously.
               | (?:proposed|moved|seconded) (?:\sby|:) (?!.*\b(?:that|to)\b) .{0,80} ) $  # Proposed by Cllr Ash.

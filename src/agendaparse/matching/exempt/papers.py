@@ -1,7 +1,7 @@
 """Decide which sections are exempt: by their own marks, by those of their file, or by their item."""
 
 from collections.abc import Container, Iterator, Sequence
-from itertools import groupby, islice
+from itertools import groupby, islice, pairwise
 
 from agendaparse.grammar.reports.markings import (
     TITLE_BLOCKS,
@@ -17,6 +17,8 @@ from agendaparse.models.navigation import SectionIndex, file_of, parsed_file
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.models.typed_queries import number_key
 from agendaparse.utils.grouping import group_by
+
+MAX_MARK_WORDS = 6  # of a line that goes with a mark: "of the Local Government Act 1972"
 
 
 def exempt_sections(pack: AgendaPack, index: SectionIndex, corrected: Container[int]) -> set[int]:
@@ -59,6 +61,7 @@ def _marked_sections(pack: AgendaPack, index: SectionIndex) -> Iterator[Section]
         for section in sections:
             if section.kind != "blank" and (is_private or _is_marked(section, reports[id(section)], is_named=is_named)):
                 yield section
+        yield from (section for before, section in pairwise(sections) if _is_under_mark(section, before))
 
 
 def _is_marked(section: Section, reports: Sequence[Report], *, is_named: bool) -> bool:
@@ -69,6 +72,15 @@ def _is_marked(section: Section, reports: Sequence[Report], *, is_named: bool) -
         return any(read_markings(_lines(section.blocks[:TOP_BLOCKS])[:TOP_BLOCKS]))
     is_public = any(report.exempt is False for report in reports)
     return _has_marked_page(section) or (not is_public and (is_named or _opens_with_mark(section)))
+
+
+def _is_under_mark(section: Section, before: Section) -> bool:
+    """Whether the page on which a paper starts is headed by a mark, which was left to the paper before."""
+    above = [block for block in before.blocks if block.where and block.where[0].page == section.first_page]
+    is_own_paper = before.first_page == section.first_page and before.kind != "other"
+    if section.first_page is None or is_own_paper or len(above) > TOP_BLOCKS:
+        return False
+    return any(read_markings(_lines(above)))
 
 
 def _opens_with_mark(section: Section) -> bool:
@@ -83,8 +95,15 @@ def _opens_with_mark(section: Section) -> bool:
 def _has_marked_page(section: Section) -> bool:
     """Whether a later page starts with a mark, as an exempt annex does that was not split from its report."""
     pages = groupby(section.blocks, lambda block: block.where[0].page if block.where else None)
-    tops = (_lines(list(islice(blocks, TOP_BLOCKS)))[:TOP_BLOCKS] for _, blocks in islice(pages, 1, None))
-    return section.kind != "minutes" and any(any(read_markings(lines)) for lines in tops)
+    tops = (_lines(list(islice(blocks, TOP_BLOCKS + 1))) for _, blocks in islice(pages, 1, None))
+    # A page with nothing else only stands for a paper that is not printed.
+    return section.kind != "minutes" and any(_heads_text(lines) for lines in tops)
+
+
+def _heads_text(lines: Sequence[str]) -> bool:
+    marks = list(read_markings(lines))
+    has_text = any(not mark and len(line.split()) > MAX_MARK_WORDS for line, mark in zip(lines, marks, strict=True))
+    return any(marks[:TOP_BLOCKS]) and (has_text or len(lines) > TOP_BLOCKS)
 
 
 def _lines(blocks: Sequence[SectionBlock]) -> list[str]:

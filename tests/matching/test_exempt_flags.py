@@ -1,0 +1,311 @@
+"""What is flagged as exempt, and that a merge, a correction and an upgrade keep it right."""
+
+import json
+
+import pytest
+
+import agendaparse
+from agendaparse import models as m
+from agendaparse.corrections.apply import correct
+from agendaparse.corrections.saved import Change
+from agendaparse.matching.exempt import with_exempt_flags
+from agendaparse.models.pack import load_json
+from agendaparse.pipeline.merge.packs import merge_packs
+from tests.display.private_papers import AGENDA, EXCLUDED, MARK, minutes, report
+
+STAMP = "By virtue of paragraph(s) 3 of Part 1 of Schedule 12A of the Local Government Act 1972."
+
+
+def section(kind, *lines, item=None, **fields):
+    """A section. A line that is a number starts that page."""
+    blocks, page = [], 1
+    for line in lines:
+        if isinstance(line, int):
+            page = line
+        else:
+            blocks.append({"kind": "paragraph", "text": line, "where": [{"page": page}]})
+    return {"kind": kind, "agenda_item": item, "blocks": blocks, **fields}
+
+
+def flagged(*sections, name=None, title=None, **fields):
+    source = {"sha256": "0" * 64, "name": name, "title": title}
+    return with_exempt_flags(m.AgendaPack(source=source, sections=sections, **fields))
+
+
+TEXT = ("Pier", "It is old.", "It is long.")
+FRONT = section("front_sheet", "Cabinet", "Agenda")
+CLOSED = {"agenda": [{"number": "1", "title": "Pier", "exempt": True}]}
+OPEN_REPORT = {"reports": [{"exempt": False}]}
+PAGES_1_2 = {"first_page": 1, "last_page": 2}
+ON_PAGE_2 = section("report", 2, *TEXT, first_page=2, last_page=2)
+SECTIONS = {
+    "unmarked": ([section("report", *TEXT)], {}, ""),
+    "marked at its top": ([section("report", MARK)], {}, "0"),
+    "marked in its title": ([section("appendix", title="Confidential Bids")], {}, "0"),
+    "an attachment that is marked lower": ([section("appendix", *TEXT, MARK), section("report", *TEXT, MARK)], {}, "0"),
+    "stamped": ([section("report", watermark=STAMP)], OPEN_REPORT, "0"),
+    "a later page is marked": ([section("report", *TEXT, 2, MARK, *TEXT)], OPEN_REPORT, "0"),
+    "a later page has a mark and a sentence": ([section("report", *TEXT, 2, MARK, " ".join(TEXT))], {}, "0"),
+    "a later page stands for a paper": ([section("report", *TEXT, 2, STAMP, "Document is Restricted")], {}, ""),
+    "its mark was left to the paper before": ([section("report", *TEXT, 2, STAMP, **PAGES_1_2), ON_PAGE_2], {}, "1"),
+    "the paper before ends with a mark": ([section("report", *TEXT, 2, *TEXT, STAMP, **PAGES_1_2), ON_PAGE_2], {}, ""),
+    "its mark was taken for a paper": ([ON_PAGE_2 | section("other", 2, STAMP), ON_PAGE_2], {}, "01"),
+    "the paper before is on the same page": ([ON_PAGE_2 | section("report", 2, MARK), ON_PAGE_2], {}, "0"),
+    "marked lower on a later page": ([section("report", *TEXT, 2, *TEXT, MARK)], {}, ""),
+    "a later page of minutes heads their closed part": ([section("minutes", *TEXT, 2, "Exempt minutes")], {}, ""),
+    "its report says so": ([section("report", *TEXT)], {"reports": [{"exempt": True}]}, "0"),
+    "public, on an exempt subject": ([section("report", "Exempt Housing")], OPEN_REPORT | {"name": "Exempt.pdf"}, ""),
+    "named": ([section("report")], {"name": "pier_exempt_report.pdf"}, "0"),
+    "a pack is named for what it lacks": ([FRONT, section("report")], {"name": "Pack without exempt.pdf"}, ""),
+    "a private pack": ([FRONT, section("blank"), section("report")], {"title": "(Private Pack)Agenda"}, "02"),
+    "a marked agenda": ([section("front_sheet", "CONFIDENTIAL", "Agenda")], {}, "0"),
+    "an agenda lists exempt business": ([section("front_sheet", "Cabinet", "Exempt Housing")], {}, ""),
+    "a closed item": ([section("report", item="1"), section("appendix", item="1"), section("report")], CLOSED, "01"),
+    "a letter on a closed item": ([section("supplement_letter", item="1"), section("blank", item="1")], CLOSED, ""),
+    "the same number in a later pack": ([section("report", item="1", in_later_pack=True)], CLOSED, ""),
+    "attached to an exempt report": (
+        [section("report", MARK, item="1"), *(section(kind, item="1") for kind in ("appendix", "other", "report"))],
+        {}, "012",
+    ),
+    "attached to another report": ([section("report", MARK, item="1"), section("appendix", item="2")], {}, "0"),
+    "beside an exempt appendix": ([section("appendix", MARK, item="1"), section("appendix", item="1")], {}, "0"),
+    "flagged in its own file": ([section("report", exempt=True)], {}, "0"),
+}  # fmt: skip
+
+
+@pytest.mark.parametrize(("sections", "fields", "expected"), SECTIONS.values(), ids=SECTIONS)
+def test_sections(sections, fields, expected):
+    pack = flagged(*sections, **fields)
+    assert "".join(str(index) for index, found in enumerate(pack.sections) if found.exempt) == expected
+    assert all(block.exempt == found.exempt for found in pack.sections for block in found.blocks)
+
+
+def test_a_record_of_no_known_section_may_be_from_an_exempt_one():
+    others = (section("other"), section("other"))
+    assert not flagged(*others, rag_tables=[{}]).rag_tables[0].in_exempt_section
+    assert flagged(section("other", MARK), *others, rag_tables=[{}]).rag_tables[0].in_exempt_section
+
+
+def test_a_result_without_sections_keeps_its_flags_and_reads_its_reports():
+    pack = flagged(reports=[{"exempt": True}, {"in_exempt_section": True}, {}])
+    older = load_json(pack.model_copy(update={"schema_version": "1.14"}).to_json())
+    for result in (pack, older):
+        assert [found.in_exempt_section for found in result.reports] == [True, True, False]
+
+
+def test_a_report_has_the_flags_of_the_papers_that_print_its_tables():
+    tables = [{"rows": [[word]]} for word in ("Fees", "Bids")]
+    own, annex = ([{"kind": "table", "table": table}] for table in tables)
+    sections = [section("report", item="1") | {"blocks": own}, section("appendix", item="1") | {"blocks": annex}]
+
+    def flags(*exempt, item="1"):
+        marked = (found | {"exempt": index in exempt} for index, found in enumerate(sections))
+        pack = flagged(*marked, reports=[{"agenda_item": item, "tables": [*tables, {"rows": [["reshaped"]]}]}])
+        return [table.exempt for table in pack.reports[0].tables]
+
+    assert (flags(), flags(1), flags(0)) == ([False] * 3, [False, True, True], [True] * 3)
+
+
+def flags_of(*paragraphs, title="Staffing", later=("Rents",)):
+    """For the minute and each later one, "X" if it is exempt, and else a sign for each paragraph."""
+    items = [{"number": "1", "title": title, "paragraphs": [{"text": text} for text in paragraphs]}]
+    items += [{"number": str(n), "title": name, "paragraphs": [{"text": "Noted."}]} for n, name in enumerate(later, 2)]
+    (found,) = flagged(minutes=[{"items": items}]).minutes
+    signs = ("X" if item.exempt else "".join("-x"[part.exempt] for part in item.paragraphs) for item in found.items)
+    return " ".join(signs)
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The Council entered a closed session.",
+        "The meeting then continued in private.",
+        "The Committee went into a confidential session at 8.10 pm.",
+        "It was resolved to continue in camera.",
+        "Members agreed to enter closed session.",
+        "The remainder of the meeting was held in private.",
+        "The next item was discussed in closed session.",
+        "The meeting was closed to members of the public.",
+        "The Chair closed the meeting to the press and public.",
+        "The Chair asked the public to leave, as the business was confidential.",
+        "The press and public left before the exempt business.",
+        "The Clerk said that the public were excluded for the following item.",
+        f"Under Standing Order 3, it was {EXCLUDED}.",
+        f"Under the Act (as amended) and Standing Order 3, it was {EXCLUDED}.",
+    ],
+)
+def test_a_closing_covers_the_next_minute(sentence):
+    assert flags_of(sentence) == "- X"
+
+
+@pytest.mark.parametrize(
+    "paragraphs",
+    [
+        ["Two members of the public left the meeting."],
+        ["The Chair asked the public to leave their dogs at home."],
+        ["The tenders will be opened in July, in closed session."],
+        ["The Council met tenants in private housing."],
+        ["The Council continued in private ownership of the field."],
+        ["The District Council went into closed session at its meeting in May."],
+        ["The Board went into private session last week."],
+        ["Cllr Ash reported that the Board went into private session to hear the bids."],
+        ["The library was closed to the public."],
+        ["The meeting was closed to allow the public to speak."],
+        ["The meeting was closed to public questions."],
+        ["The meeting was opened to the public.", "The meeting was closed to the public."],
+        ["The Council may exclude the public by this resolution:", "“That the public be excluded.”"],
+        ["A new standing order was read.", "“That it is resolved that the press and public be excluded.”"],
+        ["RESOLVED that Standing Order 9 be amended so that the public be excluded from staff meetings."],
+        ["RESOLVED to adopt a policy that the press and public be excluded from appeals."],
+    ],
+)
+def test_public_text_closes_nothing(paragraphs):
+    assert flags_of(*paragraphs, "The hedge was cut.") == f"{'-' * len(paragraphs)}- -"
+
+
+@pytest.mark.parametrize(
+    "paragraphs",
+    [
+        ["The new standing orders were adopted.", f"{EXCLUDED}."],
+        ["The new standing orders were adopted.", "RESOLVED:", "That the press and public be excluded."],
+        ["The new standing orders were adopted.", "The meeting continued in private."],
+        ["The meeting was opened to the public.", "The meeting was closed to the public for confidential business."],
+    ],
+)
+def test_an_exclusion_counts_after_such_text(paragraphs):
+    assert flags_of(*paragraphs) == f"{'-' * len(paragraphs)} X"
+
+
+HEARD = "A complaint was heard."
+
+
+@pytest.mark.parametrize(
+    ("paragraphs", "expected"),
+    [
+        (["Rents rose.", f"{EXCLUDED}.", HEARD, "Carried."], "--xx X"),
+        (["Rents rose.", f"{EXCLUDED}. {HEARD}"], "-x X"),
+        ([f"{EXCLUDED}.", HEARD, "The public were readmitted.", "Rents rose."], "-x-- -"),
+        ([f"{EXCLUDED}.", "The public were readmitted.", "Rents rose."], "--- -"),
+        ([f"{EXCLUDED}.", "Paragraph 3 of Schedule 12A applies.", "Cllr Ash left the room."], "--- X"),
+        ([f"{EXCLUDED}.", "Proposed by Cllr Ash.", "Carried unanimously."], "--- X"),
+        ([f"{EXCLUDED}.", "Proposed by Cllr Ash that he be dismissed."], "-x X"),
+        ([f"{EXCLUDED} for item 2.", "Rents rose."], "-- X"),
+        ([f"{EXCLUDED} for item 9.", HEARD], "-x X"),
+        (["It was agreed to exclude the public at the end of the meeting.", "Rents rose."], "-- -"),
+        ([f"{EXCLUDED}.", "The general subject of each matter is below.", "Leases"], "--- X"),
+        ([f"{EXCLUDED} for this item.", HEARD], "X -"),
+    ],
+)
+def test_a_minute_is_closed_part_way(paragraphs, expected):
+    assert flags_of(*paragraphs) == expected
+
+
+def test_a_group_of_minutes_is_closed_by_its_heading():
+    items = [{"title": "Pier"}, {"title": "Pay", "group": "Exempt Items"}, {"title": "Rents"}]
+    assert [item.exempt for item in flagged(minutes=[{"items": items}]).minutes[0].items] == [False, True, False]
+
+
+CLOSED_PART_WAY = minutes(
+    f"## 1. Rents\n\nRESOLVED that the rents rise.\n\n{EXCLUDED}. It was RESOLVED that Quill be evicted.\n\n"
+    "| Name | Owed |\n|---|---|\n| Quill | £90 |\n\n## 2. Pay\n\nRESOLVED that Quill be paid.\n"
+)
+
+
+def parsed(text, **options):
+    return agendaparse.parse(text.encode(), form="markdown", **options)
+
+
+def exempt_texts(pack):
+    (found,) = pack.minutes
+    records = (*found.decisions(), *(table for item in found.items for table in item.tables))
+    return [getattr(record, "text", "table") for record in records if record.exempt]
+
+
+def test_the_decisions_tables_and_blocks_of_private_business():
+    pack = parsed(CLOSED_PART_WAY)
+    assert [text for text in exempt_texts(pack) if "Quill" not in text] == ["table"]
+    assert len(exempt_texts(pack)) == 3
+    blocks = pack.sections[0].blocks
+    assert all(block.exempt == ("Quill" in block.full_text or "Pay" in block.text) for block in blocks)
+
+
+def test_the_blocks_of_a_minute_whose_heading_is_not_found_or_that_is_resumed():
+    items = [{"title": "Rents", "paragraphs": [{"text": "They rose."}]}, {"title": "Pay", "exempt": True}]
+    first = section("minutes", "Rents", "They rose.", "Quill is ill.", first_page=1, last_page=1)
+    resumed = section("minutes", 3, "Quill is better.", first_page=3, last_page=3)
+    other = section("minutes", 4, "The pier is let.", first_page=4, last_page=4)
+    pack = flagged(first, resumed, other, minutes=[{"items": items, "where": [{"page": 1}, {"page": 3}]}])
+    assert [block.text for found in pack.sections for block in found.blocks if block.exempt] == [
+        "Quill is ill.",
+        "Quill is better.",
+    ]
+
+
+CONFIDENTIAL = minutes("## 1. Pay\n\nRESOLVED that Quill be paid.\n", name="Confidential Minutes")
+
+
+@pytest.mark.parametrize("parts", [None, ["minutes"]])
+def test_confidential_minutes_are_exempt_whatever_was_requested(parts):
+    (found,) = parsed(CONFIDENTIAL, parts=parts).minutes
+    assert (found.in_exempt_section, found.items[0].exempt, found.decisions()[0].exempt) == (True, True, True)
+
+
+def test_a_merge_flags_the_papers_of_a_closed_item():
+    alone = parsed(report("Sale of the Depot", "Quill"), name="Sale of the Depot.md")
+    merged = merge_packs([parsed(AGENDA, name="Agenda.md"), alone])
+    assert [pack.reports[0].in_exempt_section for pack in (alone, merged)] == [False, True]
+    assert merged.rag_tables[0].in_exempt_section
+
+
+def as_stored_by_0_23(value):
+    if isinstance(value, list):
+        return list(map(as_stored_by_0_23, value))
+    if not isinstance(value, dict):
+        return value
+    kept = {name: as_stored_by_0_23(part) for name, part in value.items() if "exempt" not in name}
+    return kept | {"schema_version": "1.14"} if "schema_version" in kept else kept
+
+
+@pytest.mark.parametrize("text", [CLOSED_PART_WAY, CONFIDENTIAL])
+def test_an_earlier_result_gets_the_flags_of_a_new_parse(text):
+    pack = parsed(text)
+    older = load_json(json.dumps(as_stored_by_0_23(pack.model_dump(mode="json"))))
+    assert (older.minutes, older.sections) == (pack.minutes, pack.sections)
+
+
+@pytest.mark.parametrize(("version", "expected"), [("1.14", False), ("1.15", True)])
+def test_only_an_earlier_result_is_decided_again(version, expected):
+    stored = {"schema_version": version, "source": {"sha256": "0" * 64}, "minutes": [{"items": [{"exempt": True}]}]}
+    assert load_json(json.dumps(stored)).minutes[0].items[0].exempt is expected
+
+
+def corrected(pack, path, record, value):
+    read = getattr(record, path.rpartition(".")[2])
+    return correct(pack, [Change(action="correct", path=path, read=read, value=value, where=record.where)])
+
+
+def test_a_corrected_flag_reaches_the_parts_and_lasts():
+    pack = parsed(CLOSED_PART_WAY, name="Minutes.md")
+    opened = corrected(pack, "minutes[0].items[1].exempt", pack.minutes[0].items[1], False)
+    older = load_json(opened.model_copy(update={"schema_version": "1.14"}).to_json())
+    for result in (opened, older, merge_packs([parsed(AGENDA, name="Agenda.md"), opened])):
+        assert "be paid" in result.to_html()
+        assert "evicted" not in result.to_html()
+        assert not result.sections[-1].blocks[-1].exempt
+    closed = corrected(pack, "minutes[0].items[0].exempt", pack.minutes[0].items[0], True)
+    assert all(decision.exempt for decision in closed.minutes[0].decisions())
+
+
+def test_a_corrected_reason_clears_what_followed_from_it():
+    pack = parsed(report("Ferry Lease", "Quill", MARK).replace(MARK, "Exempt: Yes"))
+    assert "Quill" not in pack.to_html()
+    assert "Quill" in corrected(pack, "reports[0].exempt", pack.reports[0], False).to_html()
+    pack = parsed(CONFIDENTIAL)
+    assert "Quill" in corrected(pack, "sections[0].exempt", pack.sections[0], False).to_html()
+
+
+def test_a_reworded_exclusion_opens_nothing():
+    pack = parsed(CLOSED_PART_WAY)
+    reworded = corrected(pack, "minutes[0].items[0].paragraphs[1].text", pack.minutes[0].items[0].paragraphs[1], "No.")
+    assert reworded.minutes[0].items[0].paragraphs[1].text == "No."
+    assert exempt_texts(reworded) == exempt_texts(pack)
