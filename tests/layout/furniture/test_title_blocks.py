@@ -2,10 +2,14 @@
 
 import pytest
 
+import agendaparse
+from agendaparse.layout.furniture import title_blocks
+from agendaparse.layout.lines import lines_of
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from tests.layout.build import document, page, run, texts
 from tests.readers.word.build import docx, p
+from tools.builders import pdf
 
 SUBJECTS = ("Pier", "Pond", "Park")
 SHARED = ["Orle District Council", "Harbour Committee"]
@@ -66,3 +70,11 @@ def test_in_a_word_file_with_a_header():
     section = '<w:sectPr><w:headerReference w:type="default" r:id="header"/></w:sectPr>'
     pages = lay_out_pack(read(docx(body + section, {"header": p("Public papers")}))).pages
     assert [(one.furniture[0].text, texts(one)[:2]) for one in pages] == [("Public papers", SHARED)] * 3
+
+
+def test_a_page_of_figures_that_repeat_is_laid_out_once_to_find_its_title_block(monkeypatch):
+    laid_out = []
+    monkeypatch.setattr(title_blocks, "lines_of", lambda runs, page: laid_out.append(page) or lines_of(runs, page))
+    cells = [pdf.text(f"{row},{column}00", 50 + 60 * column, 780 - 14 * row) for row in range(6) for column in range(8)]
+    agendaparse.parse(pdf.pdf_of("".join(cells)))
+    assert laid_out == [1]

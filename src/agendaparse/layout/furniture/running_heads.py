@@ -18,6 +18,7 @@ from agendaparse.layout.aligned_tables.rated import rated_header_runs
 from agendaparse.layout.furniture.banners import are_in_banners
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
+from agendaparse.layout.furniture.title_blocks import TitleBlocks
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tolerances import (
@@ -28,7 +29,6 @@ from agendaparse.layout.tolerances import (
     MAX_HEAD_DRIFT_PT,
     MAX_PARAGRAPH_STEP_EM,
     SAME_HEIGHT_PT,
-    SAME_SIZE_PT,
     TOP_MARGIN_SHARE,
 )
 from agendaparse.layout.wording import NO_WORDING, Wording
@@ -80,9 +80,10 @@ def running_heads(
     upright = [strip for strip in strips if strip.rotation == 0 and strip.text and not strip.is_tagged_content]
     prose = _prose_by_page(upright)
     title_rows = _title_rows(upright)
+    title_blocks = TitleBlocks(by_number, wording)
     repeated: set[int] = set()
     for copies in _grouped(upright):
-        repeats_on = _pages_with_head(copies, by_number, papers, sizes, wording)
+        repeats_on = _pages_with_head(copies, title_blocks, papers, sizes)
         if repeats_on and _are_body_text(copies, by_number, prose, wording):
             repeats_on = set()
         is_banner = len(repeats_on) >= MIN_BANNER_PAGES and are_in_banners(copies, by_number)
@@ -111,14 +112,10 @@ def _table_headers(strips: Sequence[MarginStrip], wording: Wording) -> set[int]:
 
 
 def _pages_with_head(
-    copies: Sequence[MarginStrip],
-    pages: Mapping[int, Page],
-    papers: Mapping[int, int],
-    sizes: Mapping[int, int],
-    wording: Wording,
+    copies: Sequence[MarginStrip], title_blocks: TitleBlocks, papers: Mapping[int, int], sizes: Mapping[int, int]
 ) -> set[int]:
     """The pages on which a line repeats outside a title block. If there are any, pages of no known paper count too."""
-    titles = _title_copies(copies, pages, wording)
+    titles = title_blocks.pages_with(copies)
     heads = [strip for strip in copies if strip.page not in titles]
     repeats_on = _pages_with_repeats(heads, papers, sizes)
     if not repeats_on:
@@ -149,28 +146,6 @@ def _outermost(strips: Sequence[MarginStrip], repeated: set[int]) -> Iterator[Ma
         while 0 < count < len(rows) and _are_fields(rows[count - 1][0], rows[count][0]):
             count -= 1
         yield from (strip for row in rows[:count] for strip in row)
-
-
-def _title_copies(copies: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> set[int]:
-    """The pages on which a repeated line is part of a title block, and no page beside them has it as a head."""
-    if len(copies) < 2 or not copies[0].at_top or copies[0].on_tagged_page:
-        return set()
-    heads: set[int] = set()
-    for strip in sorted(copies, key=lambda strip: -strip.page):  # so only the last page of a run is examined
-        if strip.page + 1 in heads or not _is_in_title_block(strip, pages, wording):
-            heads.add(strip.page)
-    return {strip.page for strip in copies if strip.page not in heads and not heads >= {strip.page - 2, strip.page - 1}}
-
-
-def _is_in_title_block(strip: MarginStrip, pages: Mapping[int, Page], wording: Wording) -> bool:
-    """Whether a line is at least as large as the text, and a title block follows that the page before lacks."""
-    page = pages[strip.page]
-    before = pages.get(strip.page - 1)
-    if strip.run.style.size < max(page.runs, key=lambda run: len(run.text)).style.size - SAME_SIZE_PT:
-        return False
-    head = {run.text for run in before.runs if run.box.bottom <= HEADER_SHARE * before.height} if before else ()
-    below = lines_of((run for run in page.runs if strip.box.bottom < run.baseline < page.height / 2), page.number)
-    return wording.is_title_block(line.text for line in below if any(run.text not in head for run in line.runs))
 
 
 def _title_rows(strips: Sequence[MarginStrip]) -> set[int]:
