@@ -135,6 +135,13 @@ def test_the_bookmark_of_a_heading_starts_no_paper(bookmark, texts, is_file):
     assert (3 in [paper.first_page for paper in papers]) == is_file
 
 
+@pytest.mark.parametrize(("last", "expected"), [((SENTENCE, "Costs"), []), (("Costs", SENTENCE), [3, 4])])
+def test_a_title_between_a_report_and_one_of_its_headings_is_a_heading(last, expected):
+    pages = [page(1, *AGENDA), page(2, *REPORT, item="1"), page(3, "The Survey", SENTENCE), page(4, *last)]
+    outline = [("Agenda", 0, 1), ("1 Flood Relief", 0, 2), ("The Survey", 1, 3), ("Costs", 1, 4)]
+    assert [paper.first_page for paper in split(document(*pages, outline=outline), {}).papers[2:]] == expected
+
+
 @pytest.mark.parametrize(("pages", "needs_review"), [(1, False), (3, True)])
 def test_several_pages_without_a_record_need_review(pages, needs_review):
     pack = parse(*(f"The swifts came back {'very ' * n}early this year." for n in range(pages)))

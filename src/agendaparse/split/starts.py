@@ -13,7 +13,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.section import SectionKind
 from agendaparse.models.typed_queries import number_key
-from agendaparse.split.heading_bookmarks import bookmarks_heading
+from agendaparse.split.heading_bookmarks import without_headings
 from agendaparse.split.paging import Paging
 from agendaparse.split.signals import THRESHOLD, Signal, score
 
@@ -124,22 +124,7 @@ def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = No
     known = {fold(title) for title in (titles or {}).values()}
     if not _is_pack_outline(top, layout, known):
         return
-    yield from _bookmark_starts(
-        _bookmarks_of_files(entries, layout.pages), titles or {}, counts_files=_counts_files(top)
-    )
-
-
-def _bookmarks_of_files(entries: Sequence[OutlineEntry], pages: Sequence[PageLayout]) -> list[OutlineEntry]:
-    """The bookmarks of the top two levels, without those of a paper's own headings."""
-    by_number = {page.number: page for page in pages}
-    files: list[OutlineEntry] = []
-    for entry in entries:
-        page = by_number.get(entry.page or 0)
-        before = by_number.get((entry.page or 0) - 1)
-        is_heading = entry.level == 1 and page and before and bookmarks_heading(entry.title.strip(), page, before)
-        if entry.level <= 1 and not is_heading:
-            files.append(entry)
-    return files
+    yield from _bookmark_starts(without_headings(entries, layout.pages), titles or {}, counts_files=_counts_files(top))
 
 
 def _counts_files(top: Sequence[OutlineEntry]) -> bool:

@@ -18,10 +18,11 @@ from agendaparse.matching.papers import Listed, label_in, listed_appendix, subje
 from agendaparse.pipeline.checks.completeness.findings import quoted
 from agendaparse.split import Paper
 from agendaparse.split.pages import continuity
+from agendaparse.split.pages.continuity import has_other_typeface
 from agendaparse.split.pages.first_pages import TITLE_BLOCKS, is_enclosed_letter
 from agendaparse.split.pages.last_pages import is_placeholder
 from agendaparse.split.pages.titles import MAX_TITLE_WORDS
-from agendaparse.split.report_ends import has_display_title, has_other_typeface
+from agendaparse.split.report_ends import has_display_title
 from agendaparse.split.starts import Place
 
 

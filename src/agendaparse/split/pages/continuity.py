@@ -131,6 +131,17 @@ def body_font(page: PageLayout) -> tuple[str, int] | None:
     return commonest(families, default=None)
 
 
+def typeface(page: PageLayout) -> str | None:
+    """The font family of most of the page's text."""
+    font = body_font(page)
+    return font[0] if font else None
+
+
+def has_other_typeface(page: PageLayout, other: PageLayout) -> bool:
+    """Whether a page is mostly in a font that another does not use. A bold face may have a name of its own."""
+    return typeface(page) != typeface(other) and typeface(page) not in font_families(other)
+
+
 def font_families(page: PageLayout) -> set[str]:
     """The font family of each block of a page."""
     return set(map(_family, {block.style.font for block in blocks_in(page.items) if block.style}))
