@@ -73,7 +73,7 @@ def test_a_list_of_appendices_on_the_title_page_ends_nothing(second):
     ("second", "expected"),
     [
         ("# Ferry Papers\nF1 Fares\nF2 Timetable", []),
-        ("# Ferry Papers\nAppendix 3 - Fares\nAppendix 4 - Timetable", []),
+        ("# Ferry Papers\nAppendix F1 - Fares\nAppendix F2 - Timetable", []),
         (f"# A Sound Wall\n{SENTENCE}", [("appendix", 2)]),
     ],
 )

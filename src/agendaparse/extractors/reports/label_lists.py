@@ -1,12 +1,12 @@
-"""Read a list of papers that is a value in the title block, where it may fill several rows and pages.
+"""Read a list of appendices that is a value in the title block, where it may fill several rows and pages.
 
 Appendices | A    | Harbour Budget
            | B(i) | Mooring Fees
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
-from itertools import pairwise
+from itertools import zip_longest
+from typing import NamedTuple
 
 from agendaparse.document import Block, Table
 from agendaparse.document.rows import filled_cells
@@ -26,25 +26,42 @@ _CODE = regex.compile(  # "Appendix B:", "AA", "H1a", "C(ii)", "4."
 )
 
 
+class _Line(NamedTuple):
+    block: Block
+    text: str
+
+
 def listed_entries(value: LabelledValue) -> list[str]:
     """The entries in the value of "Appendices". If they have codes, their count and their subheadings are left out."""
+    lines = _with_codes_joined(value)
     entries: list[str] = []
-    for block, text in zip(value.blocks, value.texts, strict=True):
-        lines = [line.text for line in block.lines] if text == block.full_text else []
-        if len(lines) > 1 and starts_entry(lines[0]) and any(map(starts_entry, lines[1:])):
-            groups = group_consecutive(lines, lambda _, line: not starts_entry(line))
-            entries.extend(map(join_lines, groups))
-        elif not (lists_nothing(text) or _stands_above_entries(block, text, value.blocks)):
-            entries.append(text)
+    for line, below in zip_longest(lines, lines[1:]):
+        printed = [part.text for part in line.block.lines] if line.text == line.block.full_text else []
+        if len(printed) > 1 and starts_entry(printed[0]) and any(map(starts_entry, printed[1:])):
+            entries.extend(map(join_lines, group_consecutive(printed, lambda _, text: not starts_entry(text))))
+        elif not (lists_nothing(line.text) or (below is not None and _stands_above_entries(line, below))):
+            entries.append(line.text)
     return entries
 
 
-def _stands_above_entries(block: Block, text: str, listed: Sequence[Block]) -> bool:
+def _with_codes_joined(value: LabelledValue) -> list[_Line]:
+    """The paragraphs of a value, each with the code that is in a cell or paragraph of its own before it."""
+    lines: list[_Line] = []
+    for block, text in zip(value.blocks, value.texts, strict=True):
+        is_title = not (_CODE.fullmatch(text) or starts_entry(text))
+        if is_title and lines and _CODE.fullmatch(lines[-1].text):
+            lines[-1] = _Line(block, f"{lines[-1].text} {text}")
+        else:
+            lines.append(_Line(block, text))
+    return lines
+
+
+def _stands_above_entries(line: _Line, below: _Line) -> bool:
     """Whether a line has no code, unlike the next, and is a number or is set as a heading."""
-    below = next((after for before, after in pairwise(listed) if before is block), None)
-    if below is None or _has_code(text) or not _has_code(below.full_text):
+    text = line.text
+    if _has_code(text) or not _has_code(below.text):
         return False
-    is_heading = block.visibly_emphasised and not below.visibly_emphasised
+    is_heading = line.block.visibly_emphasised and not below.block.visibly_emphasised
     return is_heading or text.endswith(":") or " " not in text or heading_kind(text) == "appendices"
 
 
@@ -54,8 +71,8 @@ def _has_code(text: str) -> bool:
 
 
 def labels_list(text: str) -> bool:
-    """Whether a text is the label of the appendices or of the background papers."""
-    return field_of_label(text) in ("appendices", "background_papers")
+    """Whether a text is the label of the appendices."""
+    return field_of_label(text) == "appendices"
 
 
 def has_empty_label(table: Table) -> bool:
@@ -97,16 +114,6 @@ def _is_list_row(cells: Cells) -> bool:
 
 
 def _entries(cells: Cells) -> list[Block]:
-    """The paragraphs of some cells, each with the code before it."""
+    """The paragraphs of some cells, unless they are the headers of the list's columns."""
     blocks = [block for cell in cells for block in cell]
-    if len(cells) > 1 and names_columns([block.text for block in blocks]):
-        return []
-    entries: list[Block] = []
-    for block in blocks:
-        code = entries[-1] if entries and _CODE.fullmatch(entries[-1].full_text) else None
-        if code is None or _CODE.fullmatch(block.full_text):
-            entries.append(block)
-        else:
-            text = f"{code.full_text} {block.full_text}"
-            entries[-1] = replace(block, text=text, label=None, sources=code.sources + block.sources)
-    return entries
+    return [] if len(cells) > 1 and names_columns([block.text for block in blocks]) else blocks
