@@ -83,10 +83,12 @@ def test_a_clause_that_an_amendment_added_changes_no_verdict(debate, added):
 
 
 def test_a_lost_part_is_what_an_amended_clause_drops():
-    clause = AskedClause("Approve new lockers on the quay; and approve the removal of the free showers.")
+    clause = AskedClause(
+        "Lockers and removal of showers: approve new lockers; and approve the removal of the free showers."
+    )
     minute = (
         "Councillor Ash moved, seconded by Councillor Elm, that the removal of the free showers be approved. "
-        "The motion was lost.\nRESOLVED that new lockers on the quay be approved."
+        "The motion was lost.\nRESOLVED that, on lockers and removal of showers, new lockers be approved."
     )
     (verdict,) = judge([clause], minuted("Pier", minute)).verdicts
     assert (verdict.name, verdict.dropped) == ("amended", ("that the removal of the free showers be approved",))

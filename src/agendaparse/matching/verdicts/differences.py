@@ -21,7 +21,7 @@ TERMS_PER_ADDITION = 2  # a clerk may add one term for so many that are repeated
 TERMS_PER_REWORDING = 3  # or drop one and add another
 TERMS_PER_SYNONYM = 12  # or put one in the very place of another
 MIN_AMENDED_TERMS = 3  # that are put down to an amendment whose own words were not read
-MIN_MISPRINT_CHARS = 6  # of a word in which one wrong letter is a misprint
+MIN_MISPRINT_CHARS = 5  # of a word in which one wrong letter is a misprint
 MIN_MISPRINT_DIGITS = 4  # of a figure in which a missing or transposed digit is one
 MIN_INITIALS = 3  # of an abbreviation; fewer letters match by chance
 ROUNDING = 0.02  # two large sums that differ by less than this share may be one
@@ -183,17 +183,21 @@ def _changes_a_figure(difference: Difference) -> bool:
     old, new = difference.old, difference.new
     lost = difference.lost - old.having(*FIGURES)
     gained = difference.gained & new.inside(None) - new.having(*FIGURES) - words.COMPARISONS - words.LIMITS
-    if (lost and gained and not _is_minor(difference, lost, gained)) or (lost | gained) & words.SCALES:
+    if not _is_minor(difference, lost, gained) or (lost | gained) & words.SCALES:
         return False
     if difference.repeated < MIN_REPEATED * (difference.repeated + len(lost)):
         return False
     for role in FIGURES:
         before, after = difference.missing & old.having(role), difference.extra & new.having(role)
-        if before and after and not _may_be_one_figure(before, after):
-            is_in_place = not old.neighbours(before).isdisjoint(new.neighbours(after))
-            # A bare number elsewhere in the sentence may be that of a paragraph or a page.
-            if is_in_place or (role != "number" and len(gained) <= difference.repeated / TERMS_PER_ADDITION):
-                return True
+        if not (before and after) or _may_be_one_figure(before, after):
+            continue
+        if all(map(_is_year, before)) and old.neighbours(before).isdisjoint(old.having("time")):
+            continue  # "2030/31" for "2031/32" is a common slip, unlike another year in a date
+        if not old.neighbours(before).isdisjoint(new.neighbours(after)):
+            return True
+        # A bare number elsewhere in the sentence may be that of a paragraph or a page.
+        if role != "number" and len(gained) <= difference.repeated / TERMS_PER_ADDITION:
+            return True
     return False
 
 
@@ -207,12 +211,9 @@ def _changes_a_person(difference: Difference) -> bool:
 def _adds_a_qualifier(difference: Difference) -> bool:
     """The decision repeats the clause with a condition, an exception or a limit: "subject to a survey"."""
     new, gained = difference.new, difference.gained
-    reworded = gained & new.inside(None) - words.LIMITS - words.COMPARISONS - words.KEEPING - new.having(
-        "name", *FIGURES
-    )
-    if not difference.repeats_enough or (
-        difference.lost and reworded and not _is_minor(difference, difference.lost, reworded)
-    ):
+    expected = words.LIMITS | words.COMPARISONS | words.KEEPING | new.having("name", *FIGURES)
+    reworded = gained & new.inside(None) - expected
+    if not (difference.repeats_enough and _is_minor(difference, difference.lost, reworded)):
         return False
     if difference.adds("exception"):
         return not new.inside(None).isdisjoint(difference.old.terms)  # or else the clause is what is excepted
@@ -256,24 +257,33 @@ def _omits_a_part(difference: Difference) -> bool:
     return old.lists(difference.missing - request.asides - words.FILLERS)
 
 
-def _may_change_the_meaning(difference: Difference) -> bool:
-    """A figure, a name or a word such as "before" differs, in a way that no earlier rule explains."""
+def _may_change_a_word(difference: Difference) -> bool:
+    """A name or a word such as "before" differs, in a way that no earlier rule explains."""
     if not difference.repeats_enough:
         return False  # the passages may be about something else
-    if difference.replaces("name", *FIGURES) or difference.adds("contrast", "exception", "amendment"):
+    if difference.replaces("name") or difference.adds("contrast", "exception", "amendment"):
         return True
     extra = difference.extra - difference.request.understood - difference.new.inside("reason")
     if (difference.lost | extra) & words.CONTRASTS or extra & words.PROVISOS:
         return True
-    if difference.new.lists(difference.added) or ("all" in difference.lost and difference.added):
-        return True  # its scope may be wider or narrower
-    numbers = difference.lost & difference.old.having("number")
-    if difference.old.neighbours(numbers) & words.PERIODS & difference.new.terms:
+    is_narrower = "all" in difference.lost and bool(difference.added)
+    return is_narrower or difference.new.lists(difference.added)
+
+
+def _may_change_a_figure(difference: Difference) -> bool:
+    """A figure differs in a way that no earlier rule explains. A clerk may omit one, or say which year is meant."""
+    old, new = difference.old, difference.new
+    if not difference.repeats_enough:
+        return False
+    omitted = difference.lost & old.having(*FIGURES)
+    if difference.replaces(*FIGURES) or (omitted and difference.added):
+        return True
+    if old.neighbours(omitted & old.having("number")) & words.PERIODS & new.terms:
         return True  # "every three years" has become "every year"
-    figures = difference.gained & difference.new.having(*FIGURES) - words.PERIODS
-    if not any(map(_is_year, difference.old.terms)):
-        return not all(map(_is_year, figures))  # a clerk may say which year is meant
-    return bool(figures)
+    if new.neighbours(difference.extra & new.having("number")) & words.PERIODS & new.inside("aside"):
+        return True  # "(for five years)"
+    added = difference.gained & new.having(*FIGURES) - words.PERIODS
+    return bool(added) if any(map(_is_year, old.terms)) else not all(map(_is_year, added))
 
 
 def _is_reworded(difference: Difference) -> bool:
@@ -308,7 +318,8 @@ RULES: tuple[tuple[Callable[[Difference], bool], VerdictName | NoVerdict], ...] 
     (_extends_a_list, "amended"),
     (_follows_an_amendment, "amended"),
     (_omits_a_part, UNCLEAR),
-    (_may_change_the_meaning, UNCLEAR),
+    (_may_change_a_word, UNCLEAR),
+    (_may_change_a_figure, UNCLEAR),
     (_is_reworded, "adopted"),
 )
 """The first rule that holds decides."""
@@ -320,7 +331,9 @@ def verdict_on_difference(difference: Difference) -> VerdictName | NoVerdict:
 
 
 def _is_minor(difference: Difference, lost: Terms, gained: Terms) -> bool:
-    """Whether a few ordinary words of a long clause are reworded."""
+    """Whether no terms are exchanged for others, or only a few ordinary words of a long clause."""
+    if not (lost and gained):
+        return True
     return not difference.replaces("name") and max(len(lost), len(gained)) * TERMS_PER_REWORDING <= difference.repeated
 
 

@@ -6,6 +6,7 @@ from typing import Final, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.outcome_words import LOST
+from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts.alignment import parts_of
 from agendaparse.matching.verdicts.changed_words import changed_words
 from agendaparse.matching.verdicts.comparison import compare
@@ -25,7 +26,6 @@ from agendaparse.matching.verdicts.records import (
 from agendaparse.matching.verdicts.references import mentions_recommendation, sentences_of_lines
 from agendaparse.matching.verdicts.requests import Aim, Request
 from agendaparse.matching.verdicts.wording import wording_of
-from agendaparse.utils.grouping import group_by
 
 _LOST = regex.compile(rf"\b{LOST}\b")
 
@@ -69,6 +69,16 @@ def _option_chosen(request: Request, evidence: Evidence) -> Finding:
     return NO_EVIDENCE
 
 
+def _part_lost(request: Request, evidence: Evidence) -> Finding:
+    """A vote on one part of the clause, such as "4c", was lost, and the rest was approved."""
+    kept = _approved_terms(request, evidence)
+    if kept and kept <= request.terms:
+        for part in evidence.lost[request].passages:
+            if part.terms < request.terms and not part.terms <= kept:
+                return part.shows("amended")._replace(dropped=(part.text.rstrip("."),))
+    return NO_EVIDENCE
+
+
 def _repeated(request: Request, evidence: Evidence) -> Finding:
     """A decision repeats the clause, changes it or turns it down: "that the pier be let for £700"."""
     worded = evidence.worded[request]
@@ -93,21 +103,12 @@ def _item_deferred(request: Request, evidence: Evidence) -> Finding:
 
 
 def _motion_lost(request: Request, evidence: Evidence) -> Finding:
-    """A motion that repeats the clause was lost, or one that repeats the only part which was not then agreed."""
-    lost = evidence.lost[request]
-    if not lost.passages:
+    """A motion repeats the clause, "and was lost". Nothing on its subject was then approved."""
+    if _approved_terms(request, evidence):
         return NO_EVIDENCE
-    passages = evidence.answers[request].passages
-    agreed = [passage for passage in passages if "approves" in passage.verbs and not passage.negations]
-    if not agreed:
-        moved = compare(request, lost, Amendments())
-        return (
-            moved._replace(name="rejected") if isinstance(moved, Verdict) and moved.name == "adopted" else NO_EVIDENCE
-        )
-    kept = frozenset[str]().union(*(passage.terms for passage in agreed))
-    part = lost.passages[0]
-    if kept <= request.terms and part.terms < request.terms and not part.terms <= kept:
-        return part.shows("amended")._replace(dropped=(part.text.rstrip("."),))
+    moved = compare(request, evidence.lost[request], Amendments())
+    if isinstance(moved, Verdict) and moved.name == "adopted":
+        return moved._replace(name="rejected")
     return NO_EVIDENCE
 
 
@@ -171,6 +172,7 @@ RULES: Final = (
     _planning_outcome,
     _named_by_label,
     _option_chosen,
+    _part_lost,
     _repeated,
     _report_noted,
     _item_deferred,
@@ -199,7 +201,8 @@ class Judgement(NamedTuple):
 def judge(clauses: Sequence[AskedClause], item: MinutedItem) -> Judgement:
     """Judge the clauses that were recommended under one item by its minutes."""
     evidence = Evidence(clauses, item)
-    return Judgement([_verdict_on(request, evidence) for request in evidence.requests], list(_added_clauses(evidence)))
+    verdicts = [_verdict_on(request, evidence) for request in evidence.requests]
+    return Judgement(verdicts, list(_added_clauses(evidence, verdicts)))
 
 
 def _verdict_on(request: Request, evidence: Evidence) -> Verdict | None:
@@ -216,6 +219,12 @@ def _verdict_on(request: Request, evidence: Evidence) -> Verdict | None:
     return _with_result(verdict, evidence.item)
 
 
+def _approved_terms(request: Request, evidence: Evidence) -> Terms:
+    """The terms of the passages about a clause that approve something."""
+    passages = evidence.answers[request].passages
+    return frozenset[str]().union(*(own.terms for own in passages if "approves" in own.verbs and not own.negations))
+
+
 def _with_result(verdict: Verdict, item: MinutedItem) -> Verdict:
     """Add to the words of a lost motion the sentence that says it was lost."""
     if not any(motion.source == verdict.source and motion.outcome == "lost" for motion in item.motions):
@@ -229,18 +238,18 @@ def _with_result(verdict: Verdict, item: MinutedItem) -> Verdict:
     return verdict
 
 
-def _added_clauses(evidence: Evidence) -> Iterator[tuple[DecidedClause, str]]:
-    """The clauses of the decisions that repeat no recommended one, and have the words of a carried amendment."""
+def _added_clauses(evidence: Evidence, verdicts: Sequence[Verdict | None]) -> Iterator[tuple[DecidedClause, str]]:
+    """The clauses of the decisions that answer no recommended one, and have the words of a carried amendment."""
     if not evidence.amendments.count:
         return
+    known = {term for request in evidence.requests for term in request.terms | request.understood}
+    known.update(*(wording_of(verdict.evidence).terms for verdict in verdicts if verdict))
     answers = evidence.answers.items()
     answering = {part.clause for request, answer in answers for part in parts_of(request, answer.passages)}
-    recommended = frozenset[str]().union(*(request.terms | request.understood for request in evidence.requests))
-    by_clause = group_by(evidence.passages, lambda passage: passage.clause)
-    seen = set()
-    for clause, (first, *_) in by_clause.items():
-        terms = wording_of(clause.text).terms - recommended
-        is_new = clause not in answering and terms not in seen and not mentions_recommendation(clause.text)
-        if is_new and evidence.amendments.explain(terms):
-            seen.add(terms)
-            yield clause, first.source
+    for clause, source in {passage.clause: passage.source for passage in evidence.passages}.items():
+        if clause in answering or mentions_recommendation(clause.text):
+            continue
+        terms = wording_of(clause.text).terms - known
+        if evidence.amendments.explain(terms):
+            known |= terms  # the minutes may print it twice
+            yield clause, source

@@ -108,7 +108,7 @@ _PUTTING_OFF = _stems("consult explore investigate review examine revisit feasib
 _DEGREES = _stems("before until some more less over minimum permanent free without off half part least")
 CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
 """Words that change a decision, however long it is."""
-PROVISOS: Final = _stems("if after")
+PROVISOS: Final = _stems("if after once when while")
 """Words that change a decision if it adds them. A clerk often drops them."""
 CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay")
 """Verbs that may stand for "approve": "that £500 be allocated"."""
