@@ -100,3 +100,15 @@ def test_each_clause_of_a_long_list_finds_its_own_passage():
     decision = MinutedText("decision", " ".join(f"• {clause.text}" for clause in decided), clauses=decided)
     verdicts = judge([AskedClause(text, "•") for text in texts], MinutedItem(decisions=[decision])).verdicts
     assert [verdict and verdict.evidence for verdict in verdicts] == [None, *texts[1:]]
+
+
+@pytest.mark.parametrize(("label", "name"), [("7", "amended"), ("8", None)])
+def test_an_amendment_under_the_label_of_a_clause_replaces_it(label, name):
+    clause = AskedClause("Raise the tolls on the bridge in two stages, and move to cashless payment.", label)
+    text = "7. Hold a survey of bridge users before the tolls are next discussed."
+    item = MinutedItem(
+        decisions=[MinutedText("decision", text, has_cue=True)],
+        motions=[MinutedText("motion", text, "amendment", "carried")],
+    )
+    (verdict,) = judge([clause], item).verdicts
+    assert (verdict and verdict.name) == name

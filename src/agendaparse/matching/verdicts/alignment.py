@@ -61,12 +61,13 @@ def align(requests: Sequence[Request], passages: Sequence[Passage]) -> dict[Requ
 
 
 def parts_of(request: Request, passages: Sequence[Passage]) -> list[Passage]:
-    """Return the first of some passages, those that repeat what it leaves out of a clause, and their riders."""
+    """Return the first of some passages, those that repeat more of a clause, and their riders."""
     parts = list(passages[:1])
     missing = request.terms.difference(*(part.terms for part in parts))
     for passage in sorted(passages[1:], key=lambda passage: passage.clause is not passages[0].clause):
         is_part = bool(passage.terms & missing) and len(passage.terms & request.terms) >= MIN_PART * len(passage.terms)
-        if is_part or (passage.is_rider and any(passage.clause is part.clause for part in parts)):
+        is_beside_part = any(passage.clause is part.clause for part in parts)
+        if is_part or (is_beside_part and (passage.is_rider or passage.terms <= request.terms)):
             parts.append(passage)
             missing -= passage.terms
     return parts

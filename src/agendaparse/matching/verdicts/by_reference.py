@@ -1,7 +1,6 @@
 """Find what a meeting did with the recommendations that it names, and with all the others."""
 
 from collections.abc import Iterator, Sequence
-from string import ascii_lowercase
 
 from agendaparse.matching.verdicts.records import (
     NO_EVIDENCE,
@@ -23,6 +22,8 @@ from agendaparse.matching.verdicts.references import (
     references_in_narrative,
     sentences_of_lines,
 )
+
+_LETTERS = "abcdefgh"  # "(i)" may be a Roman numeral
 
 
 class ByReference:
@@ -139,7 +140,7 @@ def _places_by_label(clauses: Sequence[AskedClause]) -> dict[str, list[int]]:
         for name in {label, label.rpartition(".")[2]} - {""}:
             places.setdefault(name, []).append(place)
     if len({clause.recommendation for clause in clauses}) == 1 and all("." in label for label in labels):
-        places |= {letter: [place] for place, letter in enumerate(ascii_lowercase[: min(len(labels), 8)])}
+        places |= {letter: [place] for place, letter in enumerate(_LETTERS[: len(labels)])}
     return places
 
 

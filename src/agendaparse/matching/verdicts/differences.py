@@ -119,7 +119,7 @@ def _denies_something_else(difference: Difference) -> bool:
     if any(passage.negations > request.negations_in(passage.terms) for passage in passages):
         return True
     denied = sum(passage.wording.negations for passage in passages) + passages[0].inherited.negations
-    return denied != request.negations
+    return denied != request.negations_in(request.terms)
 
 
 def _names_another_paper(difference: Difference) -> bool:

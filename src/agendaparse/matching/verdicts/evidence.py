@@ -9,6 +9,7 @@ from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts.alignment import Answer, align
 from agendaparse.matching.verdicts.by_reference import ByReference
 from agendaparse.matching.verdicts.comparison import compare
+from agendaparse.matching.verdicts.decision_words import in_full, unread_decisions
 from agendaparse.matching.verdicts.differences import Amendments
 from agendaparse.matching.verdicts.passages import Passage, passages_of
 from agendaparse.matching.verdicts.records import (
@@ -22,7 +23,6 @@ from agendaparse.matching.verdicts.records import (
 )
 from agendaparse.matching.verdicts.references import mentions_recommendation, sentences_of_lines
 from agendaparse.matching.verdicts.requests import Aim, Request, requests_of
-from agendaparse.matching.verdicts.unworded import in_full, unread_decisions
 from agendaparse.matching.verdicts.wording import wording_of
 from agendaparse.utils.grouping import group_by
 
@@ -71,6 +71,12 @@ class Evidence:
         """The passages of lost motions that are about each request."""
         motions = [motion for motion in self.item.motions if motion.outcome == "lost" and motion.kind != "amendment"]
         return align(self.requests, passages_of(motions))
+
+    @cached_property
+    def decided_amendments(self) -> list[MinutedText]:
+        """The decisions that are a carried amendment, word for word."""
+        carried = {motion.text for motion in _carried_amendments(self.item.motions)}
+        return [decision for decision in self.item.decisions if decision.text in carried]
 
     @cached_property
     def unclaimed(self) -> list[Passage]:
@@ -169,9 +175,13 @@ def _only_sends_on(passages: Sequence[Passage]) -> bool:
     return bool(acts) and all(passage.is_onward for passage in acts)
 
 
+def _carried_amendments(motions: Sequence[MinutedText]) -> list[MinutedText]:
+    return [motion for motion in motions if motion.kind == "amendment" and motion.outcome == "carried"]
+
+
 def _amendments(motions: Sequence[MinutedText]) -> Amendments:
     """An amendment often reprints the whole motion, whose own terms it does not bring in."""
-    carried = [motion for motion in motions if motion.kind == "amendment" and motion.outcome == "carried"]
+    carried = _carried_amendments(motions)
     if not carried:
         return Amendments()
     terms = frozenset[str]().union(*(wording_of(motion.text).terms for motion in carried))

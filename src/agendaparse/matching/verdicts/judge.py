@@ -115,17 +115,10 @@ def _motion_lost(request: Request, evidence: Evidence) -> Finding:
 def _replaced_by_amendment(request: Request, evidence: Evidence) -> Finding:
     """A carried amendment with the label of the clause, and some of its words, became a decision: "7. Let half"."""
     label = request.clause.label
-    if not label or not evidence.amendments.count:
-        return NO_EVIDENCE
-    carried = (motion for motion in evidence.item.motions if (motion.kind, motion.outcome) == ("amendment", "carried"))
-    for motion in carried:
-        if (
-            motion.text.startswith((f"{label}. ", f"({label}) "))
-            and len(request.terms & wording_of(motion.text).terms) > 1
-        ):
-            for decision in evidence.item.decisions:
-                if decision.text == motion.text:
-                    return Verdict("amended", decision.text, decision.source)
+    for decision in evidence.decided_amendments:
+        is_labelled = label and decision.text.startswith((f"{label}. ", f"({label}) "))
+        if is_labelled and len(request.terms & wording_of(decision.text).terms) > 1:
+            return Verdict("amended", decision.text, decision.source)
     return NO_EVIDENCE
 
 
