@@ -186,7 +186,7 @@ def _pages_of(sections: Iterable[Section]) -> list[_Page]:
 
 def _pdf_of(pages: Sequence[_Page], originals: Mapping[str | None, pikepdf.Pdf]) -> bytes:
     content = BytesIO()
-    with _reporting_damage(), pikepdf.implicit_conversion(), pikepdf.new() as pdf:  # whatever mode the caller chose
+    with _reporting_damage(), pikepdf.new() as pdf:
         for file, run in groupby(pages, lambda page: page[0]):
             copy_pages(originals[file], [number for _, number in run], pdf)
         blank_unseen_parts(pdf)

@@ -6,6 +6,7 @@ from typing import Final
 from pikepdf import Array, Dictionary, Name, Object, Pdf
 
 from agendaparse.readers.pdf.annotations import HIDDEN_FLAGS
+from agendaparse.readers.pdf.entries import as_int
 
 MAX_FIELD_DEPTH: Final = 32  # the parents of a damaged field may form a loop
 
@@ -34,8 +35,7 @@ def annotations_of(page: Object, source: Pdf) -> Iterator[Dictionary]:
     for annotation in page.get("/Annots", Array()):
         if not isinstance(annotation, Dictionary) or annotation.get("/Subtype") == Name.Popup:
             continue
-        flags: object = annotation.get("/F")
-        if isinstance(flags, int) and flags & HIDDEN_FLAGS:
+        if (as_int(annotation.get("/F")) or 0) & HIDDEN_FLAGS:
             continue
         copy = only(annotation, _ANNOTATION_KEYS)
         if copy.get("/Subtype") == Name.Widget:

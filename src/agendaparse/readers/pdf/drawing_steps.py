@@ -12,10 +12,10 @@ from decimal import Decimal
 from math import hypot
 from typing import Any, NamedTuple
 
-from pikepdf import Dictionary, Name, Object, Stream, String
+from pikepdf import Dictionary, Integer, Name, Object, Real, Stream, String
 
 from agendaparse import limits
-from agendaparse.readers.pdf.entries import as_list, entries, entry, font_streams, inherited
+from agendaparse.readers.pdf.entries import as_int, as_list, entries, entry, font_streams, inherited
 from agendaparse.readers.pdf.instructions import name_of, tokens
 from agendaparse.readers.pdf.streams import check_picture_size, check_size, decode, inflated_size
 from agendaparse.readers.pdf.trees import ObjectWalk
@@ -296,8 +296,8 @@ def is_picture(drawn: object) -> bool:
 
 def picture_steps(picture: Object) -> float:
     """The steps to draw a picture."""
-    width, height = entry(picture, "/Width"), entry(picture, "/Height")
-    pixels = abs(width * height) if isinstance(width, int) and isinstance(height, int) else 0
+    width, height = (as_int(entry(picture, key)) or 0 for key in ("/Width", "/Height"))
+    pixels = abs(width * height)
     return PICTURE_STEPS + pixels // PIXELS_PER_STEP
 
 
@@ -325,7 +325,7 @@ def stroke_steps(annotation: object) -> float:
 
 def _sizes(value: object) -> list[float]:
     """The numbers in an entry, without their signs."""
-    return [abs(float(number)) for number in as_list(value) if isinstance(number, int | Decimal)]
+    return [abs(float(number)) for number in as_list(value) if isinstance(number, (int, Decimal, Integer, Real))]
 
 
 def _tiling(pattern: Stream) -> tuple[float, float]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from pikepdf import Array, Dictionary, Object, Stream
+from pikepdf import Array, Dictionary, Integer, Object, Stream
 
 _MAX_ANCESTORS = 64
 
@@ -23,6 +23,11 @@ def as_list(value: Any) -> list[Any]:
     if value is None:
         return []
     return list(value) if isinstance(value, Array) else [value]
+
+
+def as_int(value: Any) -> int | None:
+    """A whole number, or None. It is no `int` if the calling program has chosen pikepdf's explicit conversion."""
+    return int(value) if isinstance(value, (int, Integer)) else None
 
 
 def inherited(node: object, key: str) -> Any:

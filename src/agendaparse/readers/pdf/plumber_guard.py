@@ -12,7 +12,7 @@ from pikepdf import Array, Dictionary, Object, Pdf, Stream
 
 from agendaparse import limits
 from agendaparse.errors import TooLargeError
-from agendaparse.readers.pdf.entries import as_list, entries, entry, fonts_of, inherited
+from agendaparse.readers.pdf.entries import as_int, as_list, entries, entry, fonts_of, inherited
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.streams import StreamTooLargeError, decode
 from agendaparse.readers.pdf.trees import ObjectWalk
@@ -68,7 +68,7 @@ def _sizes_of_font(font: Object, walk: _ValueWalk) -> Iterator[float]:
         yield from map(walk.size, (widths, entry(part, "/Widths"), entry(part, "/FontBBox")))
         yield walk.size(entry(entry(part, "/FontDescriptor"), "/FontBBox"))
         codes = [*as_list(widths), *as_list(entry(part, "/W2"))]
-        yield max((abs(code) for code in codes if isinstance(code, int)), default=0)
+        yield max((abs(as_int(code) or 0) for code in codes), default=0)
         if isinstance(character_map := entry(part, "/ToUnicode"), Stream):
             yield _codes_in_ranges(character_map)
 

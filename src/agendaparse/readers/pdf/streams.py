@@ -12,7 +12,7 @@ import pikepdf
 from pikepdf import Object
 
 from agendaparse import limits
-from agendaparse.readers.pdf.entries import as_list, entries, entry
+from agendaparse.readers.pdf.entries import as_int, as_list, entries, entry
 
 MAX_RATIO = 1032  # the best that deflate can do
 _CHUNK_BYTES = 1 << 12  # expands to at most 4 MB
@@ -151,7 +151,7 @@ def _decode_with_qpdf(data: bytes, name: Object, parameters: Object | None) -> b
     """Undo one filter. The result is empty if that fails."""
     with pikepdf.new() as scratch, suppress(pikepdf.PdfError, pikepdf.DataDecodingError, RuntimeError, ValueError):
         stream = scratch.make_stream(data, Filter=pikepdf.Name(str(name)))
-        if numbers := {key: value for key, value in entries(parameters).items() if isinstance(value, int)}:
+        if numbers := {key: value for key, value in entries(parameters).items() if as_int(value) is not None}:
             stream.DecodeParms = numbers
         return bytes(stream.read_bytes(pikepdf.StreamDecodeLevel.specialized))
     return b""
