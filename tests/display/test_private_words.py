@@ -11,6 +11,7 @@ import agendaparse
 from agendaparse import models as m
 from agendaparse.archive.displays.public import public_part
 from agendaparse.archive.query.results import ArchiveResult
+from agendaparse.archive.writing import writer
 from agendaparse.display.public import public
 from agendaparse.errors import UsageError
 from agendaparse.models.context.parents import WithParent
@@ -36,10 +37,13 @@ def pack(files):
     return agendaparse.parse([files[name] for name in PAPERS])
 
 
+def packs_of(files):
+    return {f"/{'march' if name in PAPERS else 'january'}/{name}": agendaparse.parse(files[name]) for name in files}
+
+
 @pytest.fixture(scope="module")
 def archive(files, tmp_path_factory):
-    packs = {f"/{'march' if name in PAPERS else 'january'}/{name}": agendaparse.parse(files[name]) for name in files}
-    return archive_of(tmp_path_factory.mktemp("archive"), packs, COUNCIL)
+    return archive_of(tmp_path_factory.mktemp("archive"), packs_of(files), COUNCIL)
 
 
 @pytest.fixture(scope="module")
@@ -176,3 +180,20 @@ def test_no_request_to_a_model_has_a_private_word(tmp_path):
         agendaparse.parse(text.encode(), form="markdown", model=model, answers=tmp_path)
     prompts = "".join(request.prompt for request in model.requests)
     assert (SECRET in prompts, PUBLIC in prompts) == (False, True)
+
+
+def test_an_archive_of_an_earlier_release_gets_the_flags_as_it_is_read(files, archive, tmp_path, monkeypatch):
+    def rows_without_flags(*arguments):
+        tables = rows_of(*arguments)
+        for name, stored in (("sections", None), ("paragraphs", None), ("resolutions", None), ("minutes", False)):
+            tables[name] = [row | {"exempt": stored} for row in tables[name]]
+        return tables
+
+    rows_of = writer.rows_of
+    monkeypatch.setattr(writer, "rows_of", rows_without_flags)
+    monkeypatch.setattr(writer, "exempt_paths", lambda _: None)
+    older = archive_of(tmp_path, packs_of(files), COUNCIL)
+    for name in ("sections", "paragraphs", "resolutions", "minutes", "decisions"):
+        expected = {row["id"] for row in archive.tables[name].where(exempt=True).rows("id")}
+        assert {row["id"] for row in older.tables[name].where(exempt=True).rows("id")} == expected != set()
+    assert {hit.exempt for hit in older.search(SECRET)} == {True}

@@ -8,7 +8,7 @@ import agendaparse
 from agendaparse import models as m
 from agendaparse.corrections.apply import correct
 from agendaparse.corrections.saved import Change
-from agendaparse.matching.exempt import with_exempt_flags
+from agendaparse.matching.exempt import with_exempt_flags, with_exempt_sections, with_renewed_flags
 from agendaparse.models.pack import load_json
 from agendaparse.pipeline.merge.packs import merge_packs
 from tests.display.private_papers import AGENDA, EXCLUDED, MARK, minutes, report
@@ -35,6 +35,7 @@ def flagged(*sections, name=None, title=None, **fields):
 TEXT = ("Pier", "It is old.", "It is long.")
 FRONT = section("front_sheet", "Cabinet", "Agenda")
 CLOSED = {"agenda": [{"number": "1", "title": "Pier", "exempt": True}]}
+OPENED = {"corrections": [{"action": "correct", "path": "sections[0].exempt"}]}
 OPEN_REPORT = {"reports": [{"exempt": False}]}
 PAGES_1_2 = {"first_page": 1, "last_page": 2}
 ON_PAGE_2 = section("report", 2, *TEXT, first_page=2, last_page=2)
@@ -52,7 +53,7 @@ SECTIONS = {
     "its mark was taken for a paper": ([ON_PAGE_2 | section("other", 2, STAMP), ON_PAGE_2], {}, "01"),
     "the paper before is on the same page": ([ON_PAGE_2 | section("report", 2, MARK), ON_PAGE_2], {}, "0"),
     "marked lower on a later page": ([section("report", *TEXT, 2, *TEXT, MARK)], {}, ""),
-    "a later page of minutes heads their closed part": ([section("minutes", *TEXT, 2, "Exempt minutes")], {}, ""),
+    "a later page of minutes is marked": ([section("minutes", *TEXT, 2, "Exempt minutes", *TEXT)], {}, ""),
     "its report says so": ([section("report", *TEXT)], {"reports": [{"exempt": True}]}, "0"),
     "public, on an exempt subject": ([section("report", "Exempt Housing")], OPEN_REPORT | {"name": "Exempt.pdf"}, ""),
     "named": ([section("report")], {"name": "pier_exempt_report.pdf"}, "0"),
@@ -61,6 +62,9 @@ SECTIONS = {
     "a marked agenda": ([section("front_sheet", "CONFIDENTIAL", "Agenda")], {}, "0"),
     "an agenda lists exempt business": ([section("front_sheet", "Cabinet", "Exempt Housing")], {}, ""),
     "a closed item": ([section("report", item="1"), section("appendix", item="1"), section("report")], CLOSED, "01"),
+    "an open item": ([section("report", item="1")], {"agenda": [{"number": "1", "title": "Pier"}]}, ""),
+    "a closed item without a number": ([section("report")], {"agenda": [{"title": "Pier", "exempt": True}]}, ""),
+    "corrected to open": ([section("report", MARK, item="1")], CLOSED | OPENED, ""),
     "a letter on a closed item": ([section("supplement_letter", item="1"), section("blank", item="1")], CLOSED, ""),
     "the same number in a later pack": ([section("report", item="1", in_later_pack=True)], CLOSED, ""),
     "attached to an exempt report": (
@@ -129,6 +133,7 @@ def flags_of(*paragraphs, title="Staffing", later=("Rents",)):
         "The Chair closed the meeting to the press and public.",
         "The Chair asked the public to leave, as the business was confidential.",
         "The press and public left before the exempt business.",
+        "That the press and public be excluded.",
         "The Clerk said that the public were excluded for the following item.",
         f"Under Standing Order 3, it was {EXCLUDED}.",
         f"Under the Act (as amended) and Standing Order 3, it was {EXCLUDED}.",
@@ -149,6 +154,9 @@ def test_a_closing_covers_the_next_minute(sentence):
         ["The District Council went into closed session at its meeting in May."],
         ["The Board went into private session last week."],
         ["Cllr Ash reported that the Board went into private session to hear the bids."],
+        ["A motion that the press and public be excluded was defeated."],
+        ["It was agreed that the public be excluded from the play area after dark."],
+        ["Councillors have a duty to exclude the public from some meetings."],
         ["The library was closed to the public."],
         ["The meeting was closed to allow the public to speak."],
         ["The meeting was closed to public questions."],
@@ -193,6 +201,11 @@ HEARD = "A complaint was heard."
         ([f"{EXCLUDED} for item 9.", HEARD], "-x X"),
         (["It was agreed to exclude the public at the end of the meeting.", "Rents rose."], "-- -"),
         ([f"{EXCLUDED}.", "The general subject of each matter is below.", "Leases"], "--- X"),
+        ([f"{EXCLUDED}.", HEARD, "He denied it."], "-xx X"),
+        ([f"{EXCLUDED} for items 1 and 2.", HEARD], "X X"),
+        ([f"{EXCLUDED} until the end of the meeting.", HEARD], "-x -"),
+        ([f"{EXCLUDED} for the remaining items, to the end of the meeting.", HEARD], "-x -"),
+        (["The Clerk said that the public were excluded for this item.", HEARD], "X -"),
         ([f"{EXCLUDED} for this item.", HEARD], "X -"),
     ],
 )
@@ -309,3 +322,64 @@ def test_a_reworded_exclusion_opens_nothing():
     reworded = corrected(pack, "minutes[0].items[0].paragraphs[1].text", pack.minutes[0].items[0].paragraphs[1], "No.")
     assert reworded.minutes[0].items[0].paragraphs[1].text == "No."
     assert exempt_texts(reworded) == exempt_texts(pack)
+
+
+def test_no_flag_is_cleared():
+    part_way = {
+        "paragraphs": [{"text": "Rents rose.", "exempt": True}, {"text": f"{EXCLUDED} for item 7."}, {"text": HEARD}],
+        "resolutions": [{"text": "Rents rose.", "exempt": True}],
+    }
+    table = {"rows": [["Fees"]]}
+    pack = flagged(
+        {"kind": "minutes"}, {"kind": "report", "agenda_item": "1", "blocks": [{"kind": "table", "table": table}]},
+        section("appendix", MARK, item="1"),
+        minutes=[{"items": [{"exempt": True, "paragraphs": [{"text": HEARD}]}, part_way]}],
+        reports=[{"agenda_item": "1", "tables": [table | {"exempt": True}]}],
+    )  # fmt: skip
+    whole, part = pack.minutes[0].items
+    records = (whole.paragraphs[0], part.paragraphs[0], part.resolutions[0], pack.reports[0].tables[0])
+    assert [record.exempt for record in records] == [True] * 4
+
+
+def test_a_decision_is_private_if_either_of_its_ends_is():
+    open_words = "that the rents of the allotments in Mill Lane rise in the spring"
+    texts = [open_words, f"{open_words}, and Quill go", f"Quill go, and {open_words}"]
+    paragraphs = [{"text": text} for text in (f"RESOLVED {open_words}.", f"{EXCLUDED}.", HEARD)]
+    pack = flagged(minutes=[{"items": [{"paragraphs": paragraphs, "resolutions": [{"text": text} for text in texts]}]}])
+    assert [decision.exempt for decision in pack.minutes[0].decisions()] == [False, True, True]
+
+
+def test_only_minutes_are_resumed_and_every_block_of_an_exempt_minute_is_flagged():
+    own = section("minutes", "Pay", "* * *", first_page=1, last_page=1)
+    bound_in = section("appendix", 2, *TEXT, first_page=2, last_page=2)
+    paper = {"items": [{"title": "Pay", "exempt": True}], "where": [{"page": 1}, {"page": 2}, {}]}
+    pack = flagged(own, bound_in, section("minutes", *TEXT), minutes=[paper])
+    assert [{block.exempt for block in found.blocks} for found in pack.sections] == [{True}, {False}, {False}]
+
+
+def test_another_file_flags_only_the_sections_that_are_named_and_not_corrected():
+    pack = flagged(*[section("report")] * 3, **OPENED)
+    assert [found.exempt for found in with_exempt_sections(pack, {0, 1}).sections] == [False, True, False]
+
+
+@pytest.mark.parametrize(("title", "is_added_as_exempt"), [("Pay", True), ("Pay (Confidential)", False)])
+def test_a_minute_that_the_user_added_is_exempt_if_they_or_its_title_say_so(title, is_added_as_exempt):
+    added = {"action": "add", "path": "minutes[0].items[0]"}
+    pack = flagged(minutes=[{"items": [{"title": title, "exempt": is_added_as_exempt}]}], corrections=[added])
+    assert with_renewed_flags(pack).minutes[0].items[0].exempt
+
+
+def test_in_a_merged_pack_a_correction_is_for_the_record_of_its_kind_at_its_place():
+    source = {"sha256": "0" * 64, "files": [{"sha256": "1" * 64}]}
+    correction = {"action": "correct", "path": "minutes[0].items[0].exempt"}
+    pack = m.AgendaPack(source=source, sections=[section("report", MARK)], corrections=[correction])
+    assert with_exempt_flags(pack).sections[0].exempt
+
+
+def test_a_report_whose_section_was_corrected_to_open_is_open():
+    assert not flagged(section("report"), reports=[{"exempt": True}], **OPENED).reports[0].in_exempt_section
+
+
+def test_a_mark_at_the_end_of_a_text_without_pages_is_not_that_of_the_next_paper():
+    before = {"kind": "other", "blocks": [{"kind": "paragraph", "text": MARK, "where": [{"lines": [1, 1]}]}]}
+    assert [found.exempt for found in flagged(before, section("report")).sections] == [True, False]

@@ -100,3 +100,14 @@ def test_an_item_that_is_always_open_has_no_exemption():
     lines = ["1. Apologies", "2. Date of next meeting (Exempt paragraph 3)", "3. Lease"]
     item = agendaparse.parse_text(HEADING + "\n\n".join(lines)).agenda[1]
     assert (item.exempt, item.exemption) == (False, None)
+
+
+def test_a_closed_part_without_a_numbered_item_is_a_group():
+    lines = [
+        "PART A - OPEN BUSINESS", "1. APOLOGIES", "To receive any apologies.", "2. THE ANCHOR, FERRY QUAY",
+        "PART B - CLOSED BUSINESS", "EXCLUSION OF PRESS AND PUBLIC",
+        "This motion should be moved if the committee wishes to exclude the press and public.",
+        "ANY OTHER CLOSED BUSINESS",
+    ]  # fmt: skip
+    last = agendaparse.parse_text(HEADING + "\n\n".join(lines)).agenda[-1]
+    assert (last.group, last.exempt) == ("PART B - CLOSED BUSINESS", True)

@@ -123,6 +123,7 @@ _NOT_PASSED = regex.compile(
     | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:{DEFEATED}|withdrawn|not\sseconded)\b
     | (?: \b(?:motion|proposal|this) | (?:^|[,.;]\s|\b(?:but|vote|hands)\s)(?:it|which) ) \s (?:was\s)? {LOST} \b
       (?! \s (?:\w+ly\s)? (?:under|within|in(?:to)?|outside|due(?!\sto)|to\sbe) \b )         # not "this fell under"
+    | \b excluded \s was \s (?:{DEFEATED}|{LOST}) \b                                        # a motion that ...
     | \b excluded \s if\b | \b not \s (?:required|necessary|needed) \W* $
     """,
     regex.IX,
@@ -344,8 +345,7 @@ def _is_for_other_items(exclusion: str, business: Sequence[Business], index: int
     named = set(_named_numbers(exclusion))
     if not named:
         return "end of the meeting" in exclusion and not _is_onward(exclusion) and "until" not in exclusion
-    numbered = _items_numbered(named, business, index, [])
-    return bool(numbered) and index not in numbered
+    return bool(_items_numbered(named, business, index, []))  # if it names its own, all of that is exempt
 
 
 def _sentences_of_lines(text: str) -> Iterator[tuple[int, str]]:

@@ -24,7 +24,7 @@ def with_exempt_blocks(
 
 def _continues_in(minutes: Minutes, section: Section) -> bool:
     """Whether a section resumes some minutes, after a paper that is bound into them."""
-    if section.kind != "minutes" or not minutes.where or not section.first_page:
+    if section.kind != "minutes" or not section.first_page:
         return False
     later_pages = {(where.file, where.page) for where in minutes.where[1:]}
     return (file_of(section), section.first_page) in later_pages

@@ -28,12 +28,12 @@ def exempt_sections(pack: AgendaPack, index: SectionIndex, corrected: Container[
     numbered = zip(pack.agenda, full_numbers(pack.agenda), strict=True)
     closed = {number_key(number) for item, number in numbered if item.exempt and number}
     exempt = set(marked)
-    undecided = (section for section in pack.sections if id(section) in marked or id(section) not in corrected)
-    for key, own in group_by(undecided, _item_of).items():
+    for key, own in group_by(pack.sections, _item_of).items():
         has_exempt_report = any(section.kind == "report" and id(section) in marked for section in own)
+        undecided = (section for section in own if id(section) not in corrected)
         exempt.update(
             id(section)
-            for section in own
+            for section in undecided
             if is_exempt_by_item(section.kind, is_closed=key in closed, has_exempt_report=has_exempt_report)
         )
     return exempt
