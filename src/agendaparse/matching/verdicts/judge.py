@@ -1,7 +1,7 @@
 """Give each clause of an item the verdict of the first rule in `RULES` that has evidence on it."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -12,6 +12,7 @@ from agendaparse.matching.verdicts.changed_words import changed_words
 from agendaparse.matching.verdicts.comparison import compare
 from agendaparse.matching.verdicts.differences import Amendments
 from agendaparse.matching.verdicts.evidence import BUSINESS, Evidence
+from agendaparse.matching.verdicts.passages import Passage
 from agendaparse.matching.verdicts.planning import planning_verdict
 from agendaparse.matching.verdicts.records import (
     NO_EVIDENCE,
@@ -72,10 +73,12 @@ def _option_chosen(request: Request, evidence: Evidence) -> Finding:
 def _part_lost(request: Request, evidence: Evidence) -> Finding:
     """A vote on one part of the clause, such as "4c", was lost, and the rest was approved."""
     kept = _approved_terms(request, evidence)
-    if kept and kept <= request.terms:
-        for part in evidence.lost[request].passages:
-            if part.terms < request.terms and not part.terms <= kept:
-                return part.shows("amended")._replace(dropped=(part.text.rstrip("."),))
+    if not kept or not kept <= request.terms:
+        return NO_EVIDENCE
+    decided = _terms_of(passage for passage in evidence.answers[request].passages if not passage.negations)
+    for part in evidence.lost[request].passages:
+        if part.terms < request.terms and not part.terms <= decided:
+            return part.shows("amended")._replace(dropped=(part.text.rstrip("."),))
     return NO_EVIDENCE
 
 
@@ -215,7 +218,11 @@ def _verdict_on(request: Request, evidence: Evidence) -> Verdict | None:
 def _approved_terms(request: Request, evidence: Evidence) -> Terms:
     """The terms of the passages about a clause that approve something."""
     passages = evidence.answers[request].passages
-    return frozenset[str]().union(*(own.terms for own in passages if "approves" in own.verbs and not own.negations))
+    return _terms_of(passage for passage in passages if "approves" in passage.verbs and not passage.negations)
+
+
+def _terms_of(passages: Iterable[Passage]) -> Terms:
+    return frozenset[str]().union(*(passage.terms for passage in passages))
 
 
 def _with_result(verdict: Verdict, item: MinutedItem) -> Verdict:
