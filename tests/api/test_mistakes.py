@@ -64,7 +64,7 @@ def attempt(stored, tmp_path, monkeypatch):
         ("ap.parse(path='a.txt')", TypeError, "Did you mean 'source'"),
         ("ap.parse('a.txt', '1-2')", TypeError, r"Call parse\(source\), and .* pages"),
         ("ap.extract_minutes('a.txt', flavor='lattice')", TypeError, "Did you mean 'tables'"),
-        ("ap.run_batch('a.txt', 'new', n_jobs=1)", UsageError, "Did you mean 'workers'"),
+        ("ap.run_batch('a.txt', 'new', n_jobs=1)", TypeError, "Did you mean 'workers'"),
         ("ap.check('a.txt', modle='x')", TypeError, "Did you mean 'model'"),
         ("ap.parse('a.txt', send_exempt=True)", TypeError, "model=agendaparse.ModelSettings"),
         ("ap.review(pack, output='a.html')", TypeError, "'output'"),
@@ -96,7 +96,7 @@ def attempt(stored, tmp_path, monkeypatch):
         ("pack.minutes.to_csv", AttributeError, "to_frame"),
         ("archive.query", AttributeError, "archive.sql"),
         ("archive.meeting('Elmbury').items", AttributeError, "meeting.minutes.items"),
-        ("archive.meeting('Elmbury').decisions", AttributeError, "meeting.tables.decisions"),
+        ("archive.meeting('Elmbury').motions", AttributeError, "meeting.tables.motions"),
     ],
 )
 def test_an_error_says_what_to_type(attempt, call, kind, message):
