@@ -8,7 +8,7 @@ from agendaparse.models import MinuteItem, MinuteParagraph, Section
 LEFT_OUT: Final = "Left out of this page"
 """The title of what stands in for an exempt paper or minute."""
 
-PRIVATE_PARAGRAPHS: Final = MinuteParagraph(text=f"[{LEFT_OUT}: business that was taken in private.]")
+PRIVATE_PARAGRAPHS: Final = MinuteParagraph(text=f"[{LEFT_OUT}: business that was taken in private.]", exempt=True)
 
 
 def stand_in(section: Section) -> Section:

@@ -172,6 +172,16 @@ _CLOSED_TITLE = regex.compile(
     """,
     regex.IX,
 )
+_PRIVATE = r"(?:private|closed|confidential|exempt|part\s(?:2|ii|two))"
+_PRIVATE_MINUTES = regex.compile(
+    rf"""
+    (?:draft\s)?
+    (?: part\s(?:2|ii|two) \s minutes
+      | minutes \s \( {_PRIVATE} \)                                                  # Minutes (Confidential)
+      | minutes \s of \s (?:the|an?) \s {_PRIVATE} \s (?:session|part|meeting|business|items?) \b )
+    """,
+    regex.IX,
+)
 _STARTS_PART = regex.compile(r"\b(?:part|open|public|unrestricted|non.exempt|agored|cyhoeddus)\b", regex.IX)
 _NEXT_MEETING = regex.compile(
     r"""
@@ -324,11 +334,12 @@ def find_private_part(business: Sequence[Business], index: int) -> list[range]:
         return []
     if _LISTS_SUBJECTS.search(minute.text, minute.text.index(exclusions[0])):
         return []
+    closing = set(exclusions)
     parts = []
     is_closed = False
     start = None
     for offset, sentence in _sentences_of_lines(minute.text):
-        if sentence in exclusions:
+        if sentence in closing:
             is_closed = True
         elif _READMITTED.search(sentence):
             if start is not None:
@@ -453,6 +464,11 @@ def considers_exclusion(text: str) -> bool:
 def is_closed_title(title: str) -> bool:
     """Whether a title says that the item is taken in closed session. "Exempt Accommodation" is only its subject."""
     return bool(_CLOSED_TITLE.search(title) or find_ground(title)) and _NO_CERTAIN_ITEM.search(title) is None
+
+
+def heads_private_minutes(line: str) -> bool:
+    """Whether the heading of some minutes says that all of them are private: "Minutes of the closed session"."""
+    return _PRIVATE_MINUTES.match(line) is not None
 
 
 def is_exclusion_motion(text: str) -> bool:

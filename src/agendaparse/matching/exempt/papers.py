@@ -3,6 +3,7 @@
 from collections.abc import Container, Iterator, Sequence
 from itertools import groupby, islice, pairwise
 
+from agendaparse.grammar.meetings.exclusions import heads_private_minutes
 from agendaparse.grammar.reports.markings import (
     TITLE_BLOCKS,
     TOP_BLOCKS,
@@ -86,6 +87,8 @@ def _is_under_mark(section: Section, before: Section) -> bool:
 def _opens_with_mark(section: Section) -> bool:
     """Whether a paper is marked in its title or at its top. That of an attachment may be further down."""
     lines = _lines(section.blocks[:TITLE_BLOCKS])
+    if section.kind == "minutes" and any(map(heads_private_minutes, lines[:TOP_BLOCKS])):
+        return True
     is_attached = section.kind in ("appendix", "other")
     return may_be_marked([section.title or "", *lines[:TOP_BLOCKS]]) or (
         is_attached and any(read_markings(lines[:TITLE_BLOCKS]))
