@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
@@ -19,10 +20,7 @@ MIN_MENU_LINKS = 3
 MAX_NOTICE_WORDS = 250
 
 _PARTS = ("div", "section", "ul", "dialog")
-_HEADINGS = "self::h2 or self::h3 or self::h4 or self::h5 or self::h6"
-_NOT_TEXT = "self::script or self::style or self::button or self::select or self::label"
-_PLAIN_TEXT = f".//text()[not(ancestor::*[self::a or {_HEADINGS} or {_NOT_TEXT}])]"
-_DIALOG = "self::dialog or @role='dialog' or @role='alertdialog' or @aria-modal='true'"
+_NOT_PLAIN_TEXT = frozenset("a h2 h3 h4 h5 h6 script style button select label".split())
 _COOKIES = regex.compile(
     r"\b(?:uses?|accept|reject|allow|essential|necessary)\b[^.]{0,30}\bcookies\b", regex.IGNORECASE
 )
@@ -63,18 +61,24 @@ def _parts_of_site(parent: HtmlElement, above_date: set[HtmlElement]) -> Iterato
 
 def _is_menu(element: HtmlElement, *, is_above_date: bool) -> bool:
     """Whether an element has only links and their headings. Below the date, those may be the papers or the members."""
+    if not _has_only_links(element) or next(element.iter("h1", "ol", "table"), None) is not None:
+        return False
     links = [cell_text(link) for link in element.iter("a")]
     if len(links) < MIN_MENU_LINKS or all(text[:1].isdecimal() for text in links):  # numbered items
         return False
     if not is_above_date and sum(USUAL_LINK.fullmatch(text) is not None for text in links) < MIN_USUAL_LINKS:
         return False
-    if next(element.iter("h1", "ol", "table"), None) is not None or not _has_only_links(element):
-        return False
     return not any(map(_names_meeting, element.iter(*HEADING_LEVELS)))
 
 
 def _has_only_links(element: HtmlElement) -> bool:
-    return not any(map(str.isalnum, "".join(element.xpath(_PLAIN_TEXT))))
+    """Whether all the words in an element are links, headings or controls. It stops at the first that is not."""
+    if element.tag in _NOT_PLAIN_TEXT:
+        return True
+    texts = chain([element.text], (child.tail for child in element))
+    if any(text and any(map(str.isalnum, text)) for text in texts):
+        return False
+    return all(map(_has_only_links, element.iterchildren("*")))
 
 
 def _names_meeting(heading: HtmlElement) -> bool:
@@ -84,8 +88,9 @@ def _names_meeting(heading: HtmlElement) -> bool:
 
 def _is_notice(element: HtmlElement) -> bool:
     """Whether an element is a dialog, or asks for consent to cookies. One with a date or a list of items is content."""
-    is_dialog = element.xpath(f"boolean(self::*[{_DIALOG}])")
-    if not is_dialog and next(element.iter("button", "input", "a"), None) is None:
+    is_dialog = _is_dialog(element)
+    has_control = next(element.iter("button", "input", "a"), None) is not None
+    if not is_dialog and not (has_control and "cookies" in element.text_content().lower()):
         return False
     if next(element.iter("h1", "ol", "table", "main"), None) is not None:
         return False
@@ -98,9 +103,13 @@ def _is_notice(element: HtmlElement) -> bool:
     return not any(map(_is_notice, element.iterchildren(*_PARTS)))  # or else it may hold the page too
 
 
+def _is_dialog(element: HtmlElement) -> bool:
+    return element.tag == "dialog" or element.get("role") in ("dialog", "alertdialog") or "aria-modal" in element.attrib
+
+
 def _show_page_behind(notice: HtmlElement) -> None:
     """While a notice is open, a site hides the rest of the page from screen readers. It is still on the screen."""
     for holder in notice.iterancestors():
         for element in holder.iterchildren("*"):
-            if not element.xpath(f"boolean(self::*[{_DIALOG}])"):
+            if not _is_dialog(element):
                 element.attrib.pop("aria-hidden", None)
