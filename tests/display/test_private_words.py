@@ -9,8 +9,6 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.displays.public import public_part
-from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.writing import writer
 from agendaparse.display.public import public
 from agendaparse.errors import UsageError
@@ -124,9 +122,8 @@ def test_no_page_has_a_private_word(results):
 
 def test_a_type_that_the_papers_do_not_give_refuses_or_has_no_words_of_its_own(results):
     def is_filtered(kind):
-        chooser = public_part if issubclass(kind, ArchiveResult) else public
         by_origin = public.dispatch(WithParent)  # which the other records in papers show to work
-        return chooser.dispatch(kind) not in (chooser.dispatch(object), by_origin)
+        return public.dispatch(kind) not in (public.dispatch(object), by_origin)
 
     untried = types_with_pages() - set(map(type, results))
     assert {kind.__name__ for kind in untried if is_filtered(kind)} <= {"ModelUse", "PageRange", "WorkPlan"}

@@ -91,6 +91,15 @@ def test_packages_do_not_import_back_even_for_types(package: str, later: str) ->
     assert [path for path, module in imports if re.match(rf"agendaparse\.({later})\b", module)] == []
 
 
+def test_an_archives_queries_do_not_import_its_displays() -> None:
+    """The displays register themselves, and only the `Archive` imports them."""
+    queries = {path: imported(tree, "agendaparse.archive") for path, tree in trees("archive/query").items()}
+    assert queries
+    assert [path for path, parts in queries.items() if parts & {"displays", "reader"}] == []
+    displays = trees("archive/displays").items()
+    assert [path for path, tree in displays if "reader" in imported(tree, "agendaparse.archive")] == []
+
+
 EXTRACTORS_USE = {  # besides `common`
     "agenda": {"applications"},
     "meeting": {"agenda", "membership"},

@@ -6,6 +6,6 @@
 - `linking` runs after each batch and connects the papers of one meeting.
 - `storage` has the folder layout, lock, manifests and migrations.
 - `export` writes the tables in other formats, and `pack_methods` searches or exports one pack without storing it.
-- `reader.Archive` is the interface for queries, `query` and `checks` implement its methods, and `notebook` displays
-  the results.
+- `reader.Archive` is the interface for queries, `query` implements its methods, and `displays` registers the views
+  of their results.
 """

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
 
+from agendaparse.archive.displays import archive_view  # the package registers the views of all results
 from agendaparse.archive.inputs.sources import fetch
 from agendaparse.archive.query.citations import citation, record_citation
 from agendaparse.archive.query.connections import Connections
@@ -22,7 +23,6 @@ from agendaparse.archive.query.meeting_lists import ArchivedMeetings, list_meeti
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import find_people
 from agendaparse.archive.query.persons import ArchivedPerson
-from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.search.hits import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
@@ -40,12 +40,13 @@ from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run
 from agendaparse.archive.syncing import load_without_repeats
+from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.models import AgendaPack, Record, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.citation import Citation
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
-from agendaparse.models.lists import RecordList
+from agendaparse.models.lists import RecordList, Result
 from agendaparse.readers.source import Source, open_source
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.tabular.definitions.schema import TABLES
@@ -64,7 +65,7 @@ class SourceFile(Source):
     __slots__ = ()
 
 
-class Archive(ArchiveResult):
+class Archive(Result):
     """A snapshot of an archive. Call `refresh` to see what was committed after it was opened.
 
     Its methods give an `AgendaParseWarning` for a council or committee that it lacks. A datetime stands for its day.
@@ -105,6 +106,9 @@ class Archive(ArchiveResult):
     def __exit__(self, *_: object) -> None:
         """Close the archive."""
         self.close()
+
+    def _view(self) -> DisplayPart:
+        return archive_view(self.tables)
 
     def __repr__(self) -> str:
         """Return the location and the main row counts."""

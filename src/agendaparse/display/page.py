@@ -1,5 +1,7 @@
 """Render a result as a whole web page, which can be sent to a colleague, read on a phone and printed."""
 
+from functools import singledispatch
+
 from lxml import html
 
 from agendaparse.display.for_readers import for_readers
@@ -39,6 +41,7 @@ div.agendaparse .rest > summary { display: none !important; }
 """
 
 
+@singledispatch
 def page_view(result: Displayed, *, with_exempt: bool) -> DisplayPart:
     """The whole view of a result. Unless `with_exempt`, it lacks what the public may not read, and says so.
 

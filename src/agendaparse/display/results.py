@@ -1,6 +1,7 @@
 """The view of any result or list of results: its own if it has one, and otherwise a table of its fields."""
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import singledispatch
 from typing import Any
 
 from agendaparse.display.minutes_views import business_list_view, items_view
@@ -45,8 +46,9 @@ MAX_ENTRIES = 20  # of a list or a dictionary in one cell
 MAX_FIELD_CHARS = 5000  # of a text in the view of a single record
 
 
+@singledispatch
 def view_of(result: object) -> DisplayPart:
-    """The view of a single result."""
+    """The view of a single result. `archive/displays/` registers those of an archive's."""
     if isinstance(result, Citation):
         return DisplayPart("", [citation_line(result)._replace(style="")])
     if isinstance(result, Profile):
@@ -62,16 +64,20 @@ def view_of(result: object) -> DisplayPart:
 
 
 def list_view(records: Sequence[Any]) -> DisplayPart:
-    """The view of some records of one type: a part for each paper, and an entry or a row for any other."""
-    if not records:
-        return DisplayPart("", [Line("Nothing was found.")])
-    if isinstance(records[0], Minutes | Report | RagTable | WorkPlan | Table):
+    """The view of some records of one type."""
+    return view_of_several(records[0], records) if records else DisplayPart("", [Line("Nothing was found.")])
+
+
+@singledispatch
+def view_of_several(first: object, records: Sequence[Any]) -> DisplayPart:
+    """The view of a list, by the type of its first record: a part for each paper, and an entry or a row for others."""
+    if isinstance(first, Minutes | Report | RagTable | WorkPlan | Table):
         return parts_view(records, view_of)
-    if isinstance(records[0], MinuteItem):
+    if isinstance(first, MinuteItem):
         return items_view(records)
-    if isinstance(records[0], Motion | Vote | Resolution):
+    if isinstance(first, Motion | Vote | Resolution):
         return business_list_view(records)
-    if isinstance(records[0], Recommendation):
+    if isinstance(first, Recommendation):
         return recommendations_view(records)
     shown = records[:MAX_ROWS]
     table = table_of(shown) or _fields_table(shown)

@@ -1,9 +1,12 @@
-"""How an archive and the results from it are displayed. Each of the longer views has a module here."""
+"""How an archive and the results from it are displayed. Each of the longer views has a module here.
+
+Importing this package registers the views with `display`, so that the queries need not import it. `reader` does that.
+"""
 
 from collections.abc import Sequence
-from functools import singledispatch
 from typing import Any, cast
 
+from agendaparse.archive.displays import public  # it registers what the public may read of each result
 from agendaparse.archive.displays.meeting import meeting_view
 from agendaparse.archive.displays.overview import archive_view
 from agendaparse.archive.displays.person import people_view, person_view
@@ -17,8 +20,8 @@ from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.query.timeline import Timeline, TimelineEvent
-from agendaparse.archive.reader import Archive
-from agendaparse.display.results import fields_view, parts_view
+from agendaparse.display.page import page_view
+from agendaparse.display.results import parts_view, view_of, view_of_several
 from agendaparse.display.view import MAX_ROWS, DisplayPart, DisplayTable, Line, not_shown, shortened, status_cell
 from agendaparse.display.wording import citation_line, in_pounds, joined, short_date
 from agendaparse.models.rag import RagStatus
@@ -26,21 +29,18 @@ from agendaparse.tabular.field_columns import one_line
 from agendaparse.tabular.frames import frame_cells
 from agendaparse.utils.plurals import plural
 
+__all__ = ["archive_view", "public"]
+
 PREVIEW_ROWS = 10  # of a table
 PREVIEW_COLUMNS = 5  # besides `_ALWAYS_SHOWN`
 PREVIEW_CHARS = 160  # of a cell
 _ALWAYS_SHOWN = ("payee", "meeting_date", "committee", "file", "page", "first_line")
 
 
-@singledispatch
-def view_of(result: object) -> DisplayPart:
-    """The view of an archive, or of a result from one."""
-    return fields_view(result)
-
-
 view_of.register(ArchivedMeeting, meeting_view)
 view_of.register(ArchivedPerson, person_view)
 view_of.register(Timeline, timeline_view)
+page_view.register(ArchivedMeeting, meeting_view)
 
 
 @view_of.register
@@ -48,21 +48,28 @@ def _event(event: TimelineEvent) -> DisplayPart:
     return events_view([event])
 
 
-def list_view(records: Sequence[Any]) -> DisplayPart:
-    """The view of one or more results of the same type."""
-    match records[0]:
-        case ArchivedPerson():
-            return people_view(records)
-        case ArchivedMeeting():
-            return _meetings_view(records)
-        case RagPoint():
-            return DisplayPart("", [_points_table(records)])
-        case TimelineEvent():
-            return events_view(records)
-    return parts_view(records, view_of)
+@view_of_several.register
+def _people(_first: ArchivedPerson, people: Sequence[ArchivedPerson]) -> DisplayPart:
+    return people_view(people)
 
 
-def _meetings_view(meetings: Sequence[ArchivedMeeting]) -> DisplayPart:
+@view_of_several.register
+def _events(_first: TimelineEvent, events: Sequence[TimelineEvent]) -> DisplayPart:
+    return events_view(events)
+
+
+@view_of_several.register
+def _points(_first: RagPoint, points: Sequence[RagPoint]) -> DisplayPart:
+    return DisplayPart("", [_points_table(points)])
+
+
+@view_of_several.register
+def _parts(_first: RagHistory | Timeline | TableReader, results: Sequence[Any]) -> DisplayPart:
+    return parts_view(results, view_of)
+
+
+@view_of_several.register
+def _meetings(_first: ArchivedMeeting, meetings: Sequence[ArchivedMeeting]) -> DisplayPart:
     """A row for each meeting, so that none is loaded."""
     rows = [
         (short_date(meeting.date), meeting.committee, meeting.council, f"{len(meeting.documents):,}")
@@ -70,11 +77,6 @@ def _meetings_view(meetings: Sequence[ArchivedMeeting]) -> DisplayPart:
     ]
     table = DisplayTable(("date", "committee", "council", "papers"), rows)
     return DisplayPart("", [table, not_shown(len(meetings) - MAX_ROWS, "meeting")])
-
-
-@view_of.register
-def _archive(archive: Archive) -> DisplayPart:
-    return archive_view(archive.tables)
 
 
 @view_of.register

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import singledispatch
 from itertools import groupby
 from typing import Final
 
@@ -14,7 +13,7 @@ from agendaparse.archive.query.persons import ArchivedPerson, DeclaredInterest, 
 from agendaparse.archive.query.private_items import items_with_private_titles
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
-from agendaparse.display.public import all_public, refuse
+from agendaparse.display.public import all_public, public, refuse
 from agendaparse.display.stand_ins import LEFT_OUT
 from agendaparse.matching.exempt.flags import is_same
 from agendaparse.matching.titles import terms_of
@@ -28,24 +27,18 @@ _OWN_WORDS: Final = frozenset(
 _NO_BUSINESS: Final = dict.fromkeys(("number", "item_id", "decision", "vote", "motion_text", "motion_outcome"))
 
 
-@singledispatch
-def public_part(result: object) -> object:
-    """What `public` returns for a result from an archive."""
-    refuse(result)
-
-
-@public_part.register
+@public.register
 def _sizes_of_tables(tables: Tables) -> Tables:
     return tables
 
 
-@public_part.register
+@public.register
 def _listed_meeting(meeting: ArchivedMeeting) -> ArchivedMeeting:
     """A list has only its names and date. Its own page is filtered by `meeting_view`."""
     return meeting
 
 
-@public_part.register
+@public.register
 def _table(table: TableReader) -> TableReader:
     if table.name not in _OWN_WORDS:
         refuse(table)
@@ -55,12 +48,12 @@ def _table(table: TableReader) -> TableReader:
     return table.filter(~is_in("id", private)) if private else table
 
 
-@public_part.register
+@public.register
 def _point(point: RagPoint) -> RagPoint | None:
     return None if point.exempt else point
 
 
-@public_part.register
+@public.register
 def _history(history: RagHistory) -> RagHistory | None:
     points = all_public(history.points)
     if len(points) == len(history.points):
@@ -68,12 +61,12 @@ def _history(history: RagHistory) -> RagHistory | None:
     return replace(history, ref=None if history.points[-1].exempt else history.ref, points=points) if points else None
 
 
-@public_part.register
+@public.register
 def _event(event: TimelineEvent) -> TimelineEvent | None:
     return next(_public_events([event]), None)
 
 
-@public_part.register
+@public.register
 def _timeline(timeline: Timeline) -> Timeline | None:
     """Its title stays only if the public text has those words. They may be from an exempt title, or a name in one."""
     events = tuple(_public_events(timeline.events))
@@ -118,7 +111,7 @@ def _is_exempt_step(event: TimelineEvent, source: EventSource, exempt: ExemptRow
     return exempt.has_part_of(row["id"]) if event.kind == "mention" else exempt.has(row["id"])
 
 
-@public_part.register
+@public.register
 def _person(person: ArchivedPerson) -> ArchivedPerson | None:
     source: PersonSource = person._source() or refuse(person)
     exempt = exempt_rows(source.tables.catalogue)

@@ -13,7 +13,6 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.indicators import INDICATOR_COLUMNS, history_order, indicator_ids
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.exempt_rows import exempt_rows
-from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files
@@ -23,7 +22,7 @@ from agendaparse.matching.indicators import ref_key
 from agendaparse.matching.titles import terms_of, words_only
 from agendaparse.models import Quantity
 from agendaparse.models.citation import Citation
-from agendaparse.models.lists import RecordList
+from agendaparse.models.lists import RecordList, Result
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.field_frames import field_rows, frame_columns
@@ -35,7 +34,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class RagPoint(ArchiveResult):
+class RagPoint(Result):
     """The status of an action in one period.
 
     Attributes:
@@ -91,7 +90,7 @@ class RagPoint(ArchiveResult):
 
 
 @dataclass(frozen=True, slots=True)
-class RagHistory(ArchiveResult):
+class RagHistory(Result):
     """One action, measure or indicator of one council and committee.
 
     Attributes:

@@ -23,7 +23,6 @@ from agendaparse.archive.query.frames import table_frame
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.paper_flags import with_paper_flags
 from agendaparse.archive.query.person_names import name_sources, with_person_names
-from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Readers
 from agendaparse.archive.query.shared_texts import table_of
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
@@ -39,6 +38,7 @@ from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.matching.names import ID_HASH_CHARS, name_patterns
 from agendaparse.models import AgendaPack
 from agendaparse.models.common import name_file
+from agendaparse.models.lists import Result
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.tabular.definitions.columns import ArchiveTable
@@ -59,7 +59,7 @@ _NORMALISED_COLUMNS = (
 
 
 @dataclass(frozen=True)
-class TableReader(ArchiveResult):
+class TableReader(Result):
     """A lazy view of a table, or of some of its rows.
 
     It implements the Arrow C stream interface, so `polars.from_arrow`, `pyarrow.table` and DuckDB accept it.
@@ -299,7 +299,7 @@ class TableReader(ArchiveResult):
         return found
 
 
-class Tables(ArchiveResult):
+class Tables(Result):
     """The tables of an archive by name: `tables["minutes"]` or `tables.minutes`.
 
     Each record is included once. `tables.all_minutes` and so on have it as often as it was published.
