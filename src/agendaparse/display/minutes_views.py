@@ -144,7 +144,7 @@ def _item_entry(item: MinuteItem) -> Entry:
 def decided_entry(item: MinuteItem) -> Entry:
     """The minute of an agenda item, below what its papers asked. It says so if no decision was read."""
     entry = _item_entry(item)
-    is_undecided = not item.resolutions and not item.exempt
+    is_undecided = not item.resolutions and not item.has_exempt_text
     place = file_and_page(item)
     body = [
         *entry.body,

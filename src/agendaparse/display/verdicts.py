@@ -1,36 +1,81 @@
 """What became of the recommendations of an item, and where a meeting did not follow them."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple
 
-from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, shortened
+from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, section, shortened
 from agendaparse.display.wording import counted, joined, page_name
 from agendaparse.models import ClauseVerdict, ItemPapers
 
 MAX_CLAUSE_CHARS = 300  # of a clause or its evidence, at the start of a meeting's view
 CONTEXT_CHARS = 80  # of a quotation, before the words that were changed
 _NO_VERDICT = "No verdict on any clause. Compare the recommendation with the minutes."
+_NO_TITLE = "No title was read"
+_VERDICT_NAMES = {
+    "adopted": "adopted", "amended": "amended", "rejected": "rejected", "deferred": "deferred",
+    None: "without a verdict",
+}  # fmt: skip
+
+
+class ItemVerdicts(NamedTuple):
+    """The title of an item, its recommended clauses, and those that an amendment added."""
+
+    title: str | None
+    verdicts: Sequence[ClauseVerdict]
+    added: Sequence[ClauseVerdict]
 
 
 def verdict_lines(papers: ItemPapers) -> Iterator[Content]:
     """How many clauses of an item were adopted, and each of the others in full."""
-    if not papers.verdicts:
-        is_asked = any(report.recommendations for report in papers.reports)
-        yield Line(_NO_VERDICT, "flagged") if is_asked and papers.minuted else None
-        return
+    if papers.added_clauses:
+        yield Line(f"Not as recommended: an amendment added {counted(len(papers.added_clauses), 'clause')}.", "flagged")
+    if not papers.verdicts and _has_open_minutes(papers) and any(report.recommendations for report in papers.reports):
+        yield Line(_NO_VERDICT, "flagged")
     if adopted := [clause for clause in papers.verdicts if clause.verdict == "adopted"]:
         labels = ", ".join(clause.label or "" for clause in adopted) if all(map(_is_numbered, adopted)) else ""
         yield Line(f"Adopted: {counted(len(adopted), 'clause')}" + (f" ({labels})" if labels else ""), "strong")
     yield from (_clause_entry(clause) for clause in papers.verdicts if clause.verdict != "adopted")
+    yield from map(_added_entry, papers.added_clauses)
 
 
-def departures(items: Sequence[tuple[str | None, Sequence[ClauseVerdict]]]) -> DisplayPart | None:
-    """The items that did not go as recommended, each given as its title and its clauses; None if there are none."""
-    entries = []
-    for title, verdicts in items:
-        if others := [clause for clause in verdicts if clause.verdict not in ("adopted", None)]:
-            body = [_clause_entry(clause, MAX_CLAUSE_CHARS) for clause in others]
-            entries.append(Entry(title or "No title was read", body, style="ruled"))
-    return DisplayPart("Not as recommended", entries, is_section=True) if entries else None
+def _has_open_minutes(papers: ItemPapers) -> bool:
+    """A saved page leaves out the verdicts on private business, which is not the same as having none."""
+    return bool(papers.minuted) and not any(minute.has_exempt_text for minute in papers.minuted)
+
+
+def meeting_verdicts(items: Sequence[ItemVerdicts]) -> Iterator[Content]:
+    """What became of the clauses of a meeting, and the items that did not go as recommended.
+
+    Clauses without a verdict are counted, or it would seem that they were adopted.
+    """
+    counts = Counter(clause.verdict for item in items for clause in item.verdicts)
+    phrases = [f"{counts[verdict]:,} {name}" for verdict, name in _VERDICT_NAMES.items() if counts[verdict]]
+    summary = f"Recommended clauses: {', '.join(phrases)}" if phrases else ""
+    unknown = [line for line in map(_without_verdict, items) if line]
+    yield DisplayPart(summary, unknown, is_folded=True, is_flagged=True) if unknown else Line(summary, "faint")
+    yield section("Not as recommended", list(map(_departure, items)))
+
+
+def _without_verdict(item: ItemVerdicts) -> Line | None:
+    count = sum(clause.verdict is None for clause in item.verdicts)
+    clauses = f"{count:,} of {counted(len(item.verdicts), 'clause')}"
+    return Line(f"{item.title or _NO_TITLE}: no verdict on {clauses}.", "faint") if count else None
+
+
+def _departure(item: ItemVerdicts) -> Entry | None:
+    others = [clause for clause in item.verdicts if clause.verdict not in ("adopted", None)]
+    body = [*(_clause_entry(clause, MAX_CLAUSE_CHARS) for clause in others), *map(_added_entry, item.added)]
+    return Entry(item.title or _NO_TITLE, body, style="ruled") if body else None
+
+
+def _added_entry(clause: ClauseVerdict) -> Entry:
+    words = Outline([OutlineLine(line) for line in clause.clause.splitlines()], style="decided")
+    return Entry(f"Added by amendment {_label(clause)}".strip(), [words, _source(clause)], style="nested")
+
+
+def _source(clause: ClauseVerdict) -> Line:
+    return Line(", ".join(filter(None, (clause.decision_file, page_name(clause.decision_page, None)))), "faint")
 
 
 def _is_numbered(clause: ClauseVerdict) -> bool:
@@ -63,6 +108,6 @@ def _clause_entry(clause: ClauseVerdict, max_chars: int | None = None) -> Entry:
         Line(joined(f"{name}: “{'”, “'.join(phrases)}”" for name, phrases in changes if phrases), "strong"),
         quoted(clause.clause, "Recommended", clause.dropped),
         quoted(clause.evidence, "Minutes", clause.added) if clause.evidence else None,
-        Line(", ".join(filter(None, (clause.decision_file, page_name(clause.decision_page, None)))), "faint"),
+        _source(clause),
     ]
     return Entry(joined((title, vote)), body, style="nested")

@@ -45,6 +45,7 @@ class FiledRecords:
     work_plans: list[WorkPlan] = field(default_factory=list)
     earlier: list[EarlierDecision] = field(default_factory=list)
     verdicts: list[ClauseVerdict] = field(default_factory=list)
+    added_clauses: list[ClauseVerdict] = field(default_factory=list)
     minuted: list[MinuteItem] = field(default_factory=list)
     warnings: list[Diagnostic] = field(default_factory=list)
 
@@ -158,6 +159,7 @@ class MeetingPapers:
             draft_decisions=RecordTuple(report for report in attached if is_draft_decision(report, self.date)),
             earlier=RecordTuple(records.earlier),
             verdicts=RecordTuple(records.verdicts),
+            added_clauses=RecordTuple(records.added_clauses),
             minuted=RecordTuple(records.minuted),
             warnings=RecordTuple(records.warnings),
         )

@@ -86,6 +86,7 @@ class ItemPapers(MarkdownMixin, Result):
         draft_decisions: The attachments that say whether it is a key decision, read as reports.
         earlier: In an archive, the decisions of the latest earlier meeting on the same matter.
         verdicts: In an archive, its recommended clauses, if the minutes show what became of any.
+        added_clauses: In an archive, the clauses that an amendment added to those. They have no verdict.
         minuted: In an archive, its minutes at this meeting, with their decisions.
         warnings: The warnings that cite its sections. A pack with exempt text gives none, because they may quote it.
     """
@@ -100,6 +101,7 @@ class ItemPapers(MarkdownMixin, Result):
     draft_decisions: Records[Report] = EMPTY
     earlier: Records[EarlierDecision] = EMPTY
     verdicts: Records[ClauseVerdict] = EMPTY
+    added_clauses: Records[ClauseVerdict] = EMPTY
     minuted: Records[MinuteItem] = EMPTY
     warnings: Records[Diagnostic] = EMPTY
 

@@ -12,7 +12,7 @@ from agendaparse.display import minutes_views
 from agendaparse.display.briefing import briefing, left_out
 from agendaparse.display.public import all_public, public
 from agendaparse.display.stand_ins import LEFT_OUT, minute_stand_in, with_notice
-from agendaparse.display.verdicts import departures
+from agendaparse.display.verdicts import ItemVerdicts, meeting_verdicts
 from agendaparse.display.view import (
     MAX_PARTS,
     MAX_ROWS,
@@ -23,6 +23,7 @@ from agendaparse.display.view import (
     Line,
     Tally,
     fold,
+    is_empty,
     labelled,
     not_shown,
 )
@@ -47,8 +48,9 @@ def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> Displ
     title = joined((body_name(meeting.committee, meeting.council), meeting.council, short_date(meeting.date)))
     if len(body) == 1 and isinstance(body[0], DisplayPart):
         body = list(body[0].body)
-    if part := departures([(item.title, item.verdicts) for item in judged]):
-        body.insert(1 if isinstance(body[0], Heading) else 0, part)
+    after_heading = 1 if isinstance(body[0], Heading) else 0
+    verdicts = meeting_verdicts([ItemVerdicts(item.title, item.verdicts, item.added) for item in judged])
+    body[after_heading:after_heading] = [content for content in verdicts if not is_empty(content)]
     messages = [row["message"] for row in meeting._conflicts]
     is_cut = not with_exempt and _has_exempt_text(meeting)
     if is_cut and messages:  # they quote both editions
@@ -138,7 +140,8 @@ def _opening(meeting: ArchivedMeeting, counts: str, why: Line) -> tuple[Heading,
     if called_off := next((row for row in rows if row["not_held"]), None):
         moved = f" to {short_date(called_off['moved_to'])}" if called_off["moved_to"] else ""
         why = Line(f"This meeting was {called_off['not_held']}{moved}.", "flagged")
-    return Heading(meeting.council or "", body_name(meeting.committee, meeting.council), facts), why
+    title = body_name(meeting.committee, meeting.council)
+    return Heading(meeting.council or "", title, facts, short_date(meeting.date)), why
 
 
 def _current_items(meeting: ArchivedMeeting) -> list[Row]:

@@ -11,12 +11,17 @@ from agendaparse.models import ClauseVerdict
 
 
 class JudgedItem(NamedTuple):
-    """An item with a verdict on at least one of its clauses. `added` has those that an amendment added to it."""
+    """An item with recommended clauses. `added` has those that an amendment added to it."""
 
     item_id: str
     title: str | None
     verdicts: list[ClauseVerdict]
     added: list[ClauseVerdict]
+
+    @property
+    def has_verdict(self) -> bool:
+        """Whether the minutes show what became of any of its clauses."""
+        return any(clause.verdict for clause in self.verdicts)
 
 
 def judged_items(tables: Tables) -> list[JudgedItem]:
@@ -27,11 +32,7 @@ def judged_items(tables: Tables) -> list[JudgedItem]:
     rows = grouped(judged_clauses(tables, files.rows(*FILE_COLUMNS, "appendix")), "item_id")
     items = sorted(tables["items"].rows("id", "title", "position"), key=lambda item: item["position"] or 0)
     exempt = items_with_exempt_text(tables)
-    return [
-        _judged(item, rows[item["id"]], item["id"] in exempt)
-        for item in items
-        if any(row.get("verdict") for row in rows[item["id"]])
-    ]
+    return [_judged(item, rows[item["id"]], item["id"] in exempt) for item in items if rows[item["id"]]]
 
 
 def _judged(item: Row, rows: list[Row], is_exempt: bool) -> JudgedItem:

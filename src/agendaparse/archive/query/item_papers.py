@@ -28,7 +28,8 @@ def meeting_papers(
     for item_id, decisions in _earlier_decisions(records, date).items():
         filed[item_id].earlier += decisions
     for item in judged:
-        filed[item.item_id].verdicts += item.verdicts
+        filed[item.item_id].verdicts += item.verdicts if item.has_verdict else []
+        filed[item.item_id].added_clauses += item.added
     listed = [ListedItem(records.load(row), row["item_id"]) for row in records.in_order(agenda)]
     first_entries = {entry.key or id(entry): entry for entry in reversed(listed)}  # a supplement repeats its items
     return MeetingPapers([entry for entry in listed if first_entries[entry.key or id(entry)] is entry], filed, date)
