@@ -6,6 +6,7 @@ import re
 import pytest
 
 from agendaparse import AgendaPack, Meeting, MinuteItem, Minutes, RagPeriod, RagRow, RagTable, Resolution, Source, Where
+from agendaparse.archive import displays  # noqa: F401 (it registers the preview, as opening an archive does)
 from agendaparse.archive.export.formats import export
 from agendaparse.archive.export.rowsets import PackRows
 from agendaparse.display.plot_captions import subject_of
