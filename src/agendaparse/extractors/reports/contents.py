@@ -13,7 +13,7 @@ from agendaparse.grammar.reports.recommendations import reads_as_recommendation,
 from agendaparse.grammar.text import fold
 
 _MIN_ENTRIES = 3
-_MAX_ENTRY_WORDS = 20
+_MAX_ENTRY_CHARS = 140
 _ENTRY = regex.compile(
     r"""(?: (?:section|part|chapter) \s \w{1,2} \b \W* | [\d.]+ \s \W* )?          # "Section 2 -"
         (?P<title> \p{L} .*? ) [\s.:…]*
@@ -58,10 +58,9 @@ def _lines(flow: Flow) -> Iterator[_Line]:
 
 
 def _read_line(row: list[Block]) -> _Line:
-    is_short = sum(block.word_count for block in row) <= _MAX_ENTRY_WORDS
-    if not is_short or row[-1].text.endswith((".", ";", ",")):
-        return _Line(row, "", None)
     printed = " ".join([row[0].text, *(block.full_text for block in row[1:])])
+    if len(printed) > _MAX_ENTRY_CHARS or printed.endswith((".", ";", ",")):
+        return _Line(row, "", None)
     match = _ENTRY.fullmatch(fold(printed).strip())
     if match is None:
         return _Line(row, "", None)

@@ -11,7 +11,7 @@ MAX_HEIGHT_PT = 60.0  # of a banner: three lines with their padding
 MAX_JOINT_PT = 2.0  # between two shapes of one table
 MAX_HEAD_COLUMNS = 2  # a box with more at the top of a page is the header of a table
 MIN_BORDER_SHARE = 0.8  # of the page's height
-SAMPLE_PAGES = 7
+SAMPLE_PAGES = 3  # at least; each cell of a table's repeated header is tried
 
 
 def are_in_banners(copies: Sequence[MarginStrip], pages: Mapping[int, Page]) -> bool:
@@ -39,7 +39,9 @@ def _is_in_banner(strip: MarginStrip, page: Page) -> bool:
 def _drawn_band(words: Box, page: Page) -> Box:
     """The strip across the page that holds some words, the shapes at their height, and those that touch these."""
     top, bottom = words.top, words.bottom
-    boxes = [shape.box for shape in page.shapes if not _is_page_border(shape, page)]
+    highest, lowest = top - MAX_HEIGHT_PT, bottom + MAX_HEIGHT_PT
+    near = [shape for shape in page.shapes if shape.box.bottom >= highest and shape.box.top <= lowest]
+    boxes = [shape.box for shape in near if not _is_page_border(shape, page)]
     for box in sorted(boxes, key=lambda box: box.top):
         if box.top <= bottom + MAX_JOINT_PT:
             bottom = max(bottom, box.bottom)
