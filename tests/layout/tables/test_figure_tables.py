@@ -7,7 +7,7 @@ from agendaparse.extractors.common.printed_tables import read_printed
 from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tables.unread_grids import unread_grids
 from tests.layout.tables.build import BOLD, XS, YS, Canvas, Tagger
-from tests.layout.tables.spreadsheets import parse_pages, parse_sheet, tables_of
+from tests.layout.tables.spreadsheets import parse_pages, parse_sheet, print_sheet, tables_of
 
 WIDTHS = [170, 90, 90, 90]
 BODY = "Harbour|5.2|5.6\nFerries|1.3|1.2\nParks|0.9|1.0"
@@ -69,6 +69,7 @@ def test_a_table_that_is_folded_in_two_has_both_headers():
         ("*Service|Budget for the year\nHarbour|£5,200\nFerries|£1,300", True),
         ("Harbour|5,200|5,600\nFerries|1,300|1,200", True),
         ("*Service|Budget|Forecast\nHarbour|5.2|5.6", True),
+        ("*Service|Posts|Filled|Vacant\nHarbour|52|50|2\nFerries|13|12|1", True),
         ("*Band A|Band B|Band C\n£60.00|£70.00|£80.00", True),
         ("*Calls|Visits|Repairs\n60.5%|70.5%|80.5%\nUp|Down|Up", False),
         ("Harbour|£5,200\nFerries|£1,300", False),
@@ -176,3 +177,27 @@ def test_columns_without_a_rule_between_them_are_parted_where_their_headers_are(
         "Berth|Day|Fee for a week in the summer season",
         "Inner|12.50|60.00",
     ]
+
+
+HEADER = "*Service|Budget|Forecast|Variance"
+GROUP = "Harbour|5,200|5,600|400\nFerries|1,300|1,200|-100"
+
+
+@pytest.mark.parametrize("lines", ["none", "borders"])
+@pytest.mark.parametrize(
+    ("sheet", "count"),
+    [
+        (f"{HEADER}\n{GROUP}\n\n*Income|£|£|£\n{GROUP}", 1),
+        (f"{HEADER}\n{GROUP}\n\n*Reserves|-|-|-\n{GROUP}", 1),
+        (f"{HEADER}\n{GROUP}\n\n*Capital|Note 2\n{GROUP}", 1),
+        (f"{HEADER}\n{GROUP}\n\n*Capital\n\n{GROUP}\n\n*Total|9,000|9,100|100", 1),
+        (f"{HEADER}\n\n*|£000|£000|£000\n\n{GROUP}\n\n{GROUP}", 1),
+        (f"{HEADER}\n{GROUP}\n\n*Capital|£m|£m|£m\n{GROUP}", 2),
+        (f"{HEADER}\n{GROUP}\n\n*Capital|2031|2032|2033\n{GROUP}", 2),
+        (f"{GROUP}\n\n{GROUP}", 2),
+    ],
+)
+def test_a_block_of_a_sheet_stays_under_the_header_unless_it_has_its_own(sheet, count, lines):
+    canvas = Canvas()
+    blocks = print_sheet(canvas, sheet, [150, 60, 60, 60], lines)
+    assert len(tables_of(parse_pages([canvas], [Tag("Document", [Tag("P"), *blocks])]))) == count

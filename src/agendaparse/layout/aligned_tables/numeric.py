@@ -267,6 +267,8 @@ def _short_columns(before: Sequence[ChunkRow], body: Sequence[ChunkRow], after: 
     members = _by_column(numbers, merge_intervals(chunk.extent for chunk in numbers))
     columns = [column for column, chunks in members.items() if len(chunks) == len(rows)]
     amounts = [column for column in columns if all(_AMOUNT.search(chunk.text) for chunk in members[column])]
+    if len(columns) >= MIN_HEADERS and len(rows) > 1:  # so many whole numbers line up only in a table
+        amounts = columns
     if not amounts:
         return []
     if rows[0].chunks[0].is_numeric and (len(amounts) < MIN_HEADERS or _has_text_in_each(after, amounts)):

@@ -1,27 +1,31 @@
-"""Join the parts of a table of figures that is tagged as several, so that each part is under the header.
+"""Join the parts of a table of figures that is tagged or drawn as several, so that each part is under the header.
 
 A spreadsheet is cut at its blank rows, and its headings may be tagged as paragraphs between the parts.
 """
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.layout.tables.columns import Interval, extents_of, has_word, is_figure, is_numeric
+from agendaparse.document.texts import blocks_in
+from agendaparse.layout.tables.columns import Interval, extents_of, is_figure
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT
 
 MAX_HEADINGS = 2  # between two parts
 
+_UNIT = re.compile(r"[£$€%]\S{0,5}")
+
 
 def join_sheet_parts(items: Sequence[Item]) -> list[Item]:
-    """The items of a paper, with each tagged table that continues the one before it joined to that."""
+    """The items of a paper, with each table that continues the one before it joined to that."""
     joined: list[Item] = []
     for item in items:
-        recent = range(len(joined) - 1, max(len(joined) - 2 - MAX_HEADINGS, -1), -1)
-        index = next((n for n in recent if isinstance(joined[n], Table)), None) if isinstance(item, Table) else None
+        recent = range(len(joined) - 1, max(len(joined) - 2 - MAX_HEADINGS, -1), -1) if _has_columns(item) else ()
+        index = next((n for n in recent if _has_columns(joined[n])), None)
         if index is not None and (table := _joined([*joined[index:], item])):
             joined[index:] = [table]
         else:
@@ -29,13 +33,20 @@ def join_sheet_parts(items: Sequence[Item]) -> list[Item]:
     return joined
 
 
+def _has_columns(item: Item) -> bool:
+    """Whether an item is a table of several columns. A heading between blank rows may be tagged as a table too."""
+    return isinstance(item, Table) and any(sum(bool(cell.text) for cell in row) > 1 for row in item.rows)
+
+
 def _joined(items: Sequence[Item]) -> Table | None:
     """One table from two with the blocks between them; None if they are not parts of one."""
     above, below = items[0], items[-1]
-    headings = [item for item in items[1:-1] if isinstance(item, Block)]
-    if not (isinstance(above, Table) and isinstance(below, Table) and "tagged" in (above.method, below.method)):
+    if not (isinstance(above, Table) and isinstance(below, Table)):
         return None
-    if not _starts_with_figures(below) or _starts_with_figures(above) or not all(map(_is_heading, headings)):
+    if "tagged" not in (above.method, below.method) and not above.method == below.method == "ruled":
+        return None  # the finder of aligned numbers reads across blank rows itself
+    headings = list(blocks_in(items[1:-1]))
+    if not all(map(_is_heading, headings)) or not _lacks_header(below, above):
         return None
     columns = _columns_above(above, below)
     if not columns or not all(_follows_closely(upper, lower) for upper, lower in pairwise(items)):
@@ -54,12 +65,32 @@ def _joined(items: Sequence[Item]) -> Table | None:
     return replace(above, cells=cells, pages=tuple(dict.fromkeys((*above.pages, *below.pages))))
 
 
-def _starts_with_figures(table: Table) -> bool:
-    """Whether the first row with several texts has figures and no words after its label, so that it is no header."""
-    rows = ([cell.text for cell in row if cell.text] for row in table.rows)
-    first = next((row for row in rows if len(row) > 1), [])
-    figures = [index for index, text in enumerate(first) if index and is_figure(text)]
-    return bool(figures) and 2 * sum(map(is_numeric, first[figures[0] :])) > len(first) - figures[0]
+def _lacks_header(below: Table, above: Table) -> bool:
+    """Whether a table has figures or only units, and does not name its columns as the table above does.
+
+    The heading of a group may repeat the units, or have a note beside it.
+    """
+    header, top = _rows_above_figures(above), _rows_above_figures(below)
+    names = max(map(len, header), default=0)
+    if names < MIN_COLUMNS - 1:
+        return False
+    units = {"£", *(word for row in header for text in row for word in text.split() if _UNIT.fullmatch(word))}
+    is_only_header = len(header) == len(above.rows)
+    if len(top) == len(below.rows):
+        return is_only_header and all(_UNIT.fullmatch(text) for row in top for text in row)
+
+    def is_name(text: str) -> bool:
+        if _UNIT.fullmatch(text):
+            return not is_only_header and text not in units  # another scale needs another header
+        return any(map(str.isalnum, text))
+
+    return all(2 * sum(map(is_name, row)) < names for row in top)
+
+
+def _rows_above_figures(table: Table) -> list[list[str]]:
+    """The texts after the first column, in each row above the first with a figure there."""
+    rows = ([cell.text for cell in row if cell.text and cell.column] for row in table.rows)
+    return list(takewhile(lambda row: not any(map(is_figure, row)), rows))
 
 
 def _is_heading(block: Block) -> bool:
@@ -81,14 +112,16 @@ def _follows_closely(upper: Item, lower: Item) -> bool:
 def _columns_above(above: Table, below: Table) -> dict[int, int]:
     """The column of the upper table that each column of the lower is printed in; empty unless each has its own."""
     upper, lower = _extents(above), _extents(below)
-    columns = {}
+    is_only_header = len(_rows_above_figures(above)) == len(above.rows)
+    columns: dict[int, int] = {}
     for column, (x0, x1) in sorted(lower.items()):
         over = [other for other, (left, right) in upper.items() if min(x1, right) > max(x0, left)]
+        if not over and is_only_header:  # a sheet aligns words on the left and figures on the right
+            over = sorted(other for other, (left, _) in upper.items() if left <= x0)[-1:]
         if len(over) != 1 or over[0] in columns.values():
             return {}
         columns[column] = over[0]
-    has_labels = any(has_word(cell.text) for cell in below.cells if cell.column == min(columns, default=0))
-    return columns if has_labels and len(upper) >= MIN_COLUMNS else {}
+    return columns if len(upper) >= MIN_COLUMNS else {}
 
 
 def _extents(table: Table) -> dict[int, Interval]:
