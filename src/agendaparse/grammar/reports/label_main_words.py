@@ -30,7 +30,7 @@ _EXEMPTION = frozenset(("exempt", "confidential", "restricted"))
 _MAIN_WORDS: tuple[tuple[Field, str, str], ...] = (
     ("wards", "ward division", "affected concerned covered electoral impacted involved relevant"),
     ("report_author", "author", ""),
-    ("contact", "contact", ""),
+    ("contact", "contact", "officer author report"),  # but not "Member contacts"
     ("contact", "officer", "contact"),
     ("title", "title subject", "report paper item"),
     ("committee", "maker taker body", "decision"),
