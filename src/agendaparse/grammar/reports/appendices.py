@@ -13,7 +13,7 @@ APPENDICES = r"(?:appendices|annex(?:e|ure)?s|atodiadau|attachments|enclosures)"
 _NAMED = regex.compile(
     rf"""
     (?P<name> (?:{APPENDIX}|schedule) \s*
-              (?: \d{{1,2}}[a-z]? | [a-z] | [ivx]{{1,4}} ) \b )  # "Appendix 2a", "Annex B", "Schedule IV"
+              (?: [a-z]?\d{{1,2}}[a-z]? | [a-z] | [ivx]{{1,4}} ) \b )  # "Appendix 2a", "Annex B1", "Schedule IV"
     \s* [-–:.]? \s* (?P<title>.*)                                # "Appendix 1 - Fees"
     """,
     regex.IX | regex.DOTALL,
