@@ -207,7 +207,9 @@ def _is_in_decision(item: MinuteItem, index: int) -> bool:
 
 
 def _marks(item: MinuteItem) -> list[str]:
-    return [mark for mark, applies in (("exempt", item.exempt), ("deferred", item.deferred)) if applies]
+    is_partly_private = item.has_exempt_text and not item.exempt
+    marks = (("exempt", item.exempt), ("partly in private", is_partly_private), ("deferred", item.deferred))
+    return [mark for mark, applies in marks if applies]
 
 
 def _interest_entry(declaration: Declaration) -> Entry:

@@ -51,6 +51,7 @@ def test_private_business_is_not_said_to_have_no_verdict(tmp_path):
     meeting = meeting_of(tmp_path, closed)
     assert meeting.papers_for(2).minuted[0].has_exempt_text
     for page in map(text_of, (meeting, meeting.papers_for(2))):
+        assert "(partly in private)" in page
         assert [words for words in ("verdict", "No decision", "harbour master", "be sold") if words in page] == []
 
 
