@@ -95,7 +95,9 @@ def _table(table: TableReader) -> DisplayPart:
     if not total:
         return DisplayPart(title, [omission, all_columns])
     first = _first_rows(table)
-    content = (name for name in first[0] if not name.endswith("needs_review"))
+    content = [name for name in first[0] if not name.endswith("needs_review")]
+    if "exempt" in content and not any(row["exempt"] for row in first):  # it would take the place of a fuller column
+        content.remove("exempt")
     filled = [name for name in content if any(row[name] not in (None, "") for row in first)]
     names = [name for index, name in enumerate(filled) if index < PREVIEW_COLUMNS or name in _ALWAYS_SHOWN]
     rows = [[_preview_cell(name, row[name]) for name in names] for row in first]
