@@ -61,3 +61,8 @@ def test_a_subheading_in_the_tag_of_a_paragraph_is_split_from_it(style):
 def test_emphasised_words_that_wrap_stay_in_their_paragraph():
     only = laid_out("LI", line("8.2 The risks are set out in", 0), line("Appendix B", 1, 96, bold=True))
     assert texts(only) == ["8.2 The risks are set out in Appendix B"]
+
+
+def test_an_emphasised_label_stays_in_its_paragraph():
+    lines = [line("4. The accounts were noted.", 0), line("Actions:", 2, 96, bold=True), line("Pay the bill.", 3, 96)]
+    assert len(texts(laid_out("LI", *lines))) == 1

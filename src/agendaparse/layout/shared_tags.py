@@ -81,6 +81,8 @@ def _subheading_bounds(block: Block) -> list[int]:
         return []
     bounds: list[int] = []
     for index, (above, line) in enumerate(pairwise(block.lines), 1):
+        if line.text.endswith(":"):  # a label such as "Actions:" belongs with the lines under it
+            continue
         if _follows_empty_line(line, above) and _is_emphasised(line) and not _is_emphasised(above):
             plain = (at for at in range(index, len(block.lines)) if not _is_emphasised(block.lines[at]))
             bounds += [index, next(plain, index)]
