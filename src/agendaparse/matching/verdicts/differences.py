@@ -96,10 +96,9 @@ class Difference:
 
 def _is_sent_on(difference: Difference) -> bool:
     """The meeting was to approve it, and "recommended to Council that it be approved"."""
-    request = difference.request
-    if request.aim is not Aim.DECIDE or request.is_onward:
+    if not any(passage.is_onward for passage in difference.passages):
         return False
-    return any(passage.is_onward for passage in difference.passages)
+    return difference.request.aim is Aim.DECIDE and not difference.request.is_onward
 
 
 def _has_other_verb(difference: Difference) -> bool:
