@@ -22,10 +22,10 @@ def compare(request: Request, answer: Answer, amendments: Amendments) -> Finding
         return _turned_down_in_part(request, done, list(against)) if done else _turned_down(request, answer, against)
     if not parts:
         return NO_EVIDENCE
-    name = verdict_on_difference(Difference(request, parts, answer.explained, amendments))
-    if name == "amended" and (answer.is_borrowed or request.aim is not Aim.DECIDE):
+    result = verdict_on_difference(Difference(request, parts, answer.explained, amendments))
+    if result == "amended" and (answer.is_borrowed or request.aim is not Aim.DECIDE):
         return UNCLEAR
-    return name if isinstance(name, NoVerdict) else _quoting(name, parts)
+    return result if isinstance(result, NoVerdict) else _quoting(result, parts)
 
 
 def _turned_down(request: Request, answer: Answer, against: dict[Passage, VerdictName]) -> Finding:

@@ -31,9 +31,9 @@ _HARMLESS = words.CARRYING_OUT | words.FILLERS
 
 
 class Amendments(NamedTuple):
-    """The carried amendments of an item: the terms that they bring in, and whether the words of one were not read."""
+    """How many amendments were carried, the terms that they bring in, and whether the words of one were not read."""
 
-    count: int = 0
+    carried: int = 0
     terms: Terms = frozenset()
     has_unread: bool = False
 
@@ -234,7 +234,7 @@ def _extends_a_list(difference: Difference) -> bool:
 
 def _follows_an_amendment(difference: Difference) -> bool:
     """An amendment was carried, and the decision has its words or lacks a part of the clause."""
-    if not difference.amendments.count:
+    if not difference.amendments.carried:
         return False
     kept = len(difference.old.terms) / 2
     if difference.repeated >= kept and difference.amendments.explain(difference.added):

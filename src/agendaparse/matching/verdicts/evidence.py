@@ -166,8 +166,10 @@ class Evidence:
 
     @cached_property
     def _onward(self) -> dict[str | None, bool]:
-        groups = {None: self.passages, **group_by(self.passages, lambda passage: passage.source)}
-        return {source: _only_sends_on(passages) for source, passages in groups.items()}
+        onward: dict[str | None, bool] = {None: _only_sends_on(self.passages)}
+        for source, passages in group_by(self.passages, lambda passage: passage.source).items():
+            onward[source] = _only_sends_on(passages)
+        return onward
 
 
 def _only_sends_on(passages: Sequence[Passage]) -> bool:

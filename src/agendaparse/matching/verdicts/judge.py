@@ -137,7 +137,7 @@ def _all_approved(request: Request, evidence: Evidence) -> Finding:
     if not isinstance(general, Verdict) or general.name not in ("adopted", "amended"):
         return NO_EVIDENCE
     if general.name == "adopted":
-        return UNCLEAR if evidence.amendments.count and not evidence.is_change_located else general
+        return UNCLEAR if evidence.amendments.carried and not evidence.is_change_located else general
     if len(evidence.requests) == 1:
         return general if request.aim is Aim.DECIDE else UNCLEAR
     if evidence.is_change_located and "as amended" in general.evidence:
@@ -240,7 +240,7 @@ def _with_result(verdict: Verdict, item: MinutedItem) -> Verdict:
 
 def _added_clauses(evidence: Evidence, verdicts: Sequence[Verdict | None]) -> Iterator[tuple[DecidedClause, str]]:
     """The clauses of the decisions that answer no recommended one, and have the words of a carried amendment."""
-    if not evidence.amendments.count:
+    if not evidence.amendments.carried:
         return
     known = {term for request in evidence.requests for term in request.terms | request.understood}
     known.update(*(wording_of(verdict.evidence).terms for verdict in verdicts if verdict))
