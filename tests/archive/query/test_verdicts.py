@@ -4,7 +4,7 @@ import pyarrow as pa
 import pytest
 
 from agendaparse.archive.query.shared_texts import table_of
-from agendaparse.display.verdicts import departures, verdict_lines
+from agendaparse.display.verdicts import ItemVerdicts, meeting_verdicts, verdict_lines
 from agendaparse.display.view import Outline
 from agendaparse.models import AgendaItem, ClauseVerdict, ItemPapers
 from tests.archive.papers import archive_of, minutes, report, saved_page
@@ -144,7 +144,8 @@ def test_a_long_quotation_is_cut_around_the_changed_words():
         dropped=("£9",),
         added=("£7",),
     )
-    (entry,) = departures([("Pier", [clause])]).body
+    _, departures = meeting_verdicts([ItemVerdicts("Pier", [clause], [])])
+    (entry,) = departures.body
     quoted = [part.lines[0].text for part in entry.body[0].body if isinstance(part, Outline)]
     assert [(text[0], text[-7:]) for text in quoted] == [("…", "for £9."), ("…", "for £7.")]
 
