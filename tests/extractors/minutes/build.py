@@ -5,6 +5,7 @@ from agendaparse.document.blocks import Item
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes.label import label_minutes
 from agendaparse.extractors.minutes.records import build_minutes
+from agendaparse.matching.exempt.minutes import with_exempt_items
 from agendaparse.models import Minutes
 from agendaparse.split.paper import Paper
 from tools.builders.blocks import block, table  # noqa: F401
@@ -20,8 +21,9 @@ def minutes_of(*texts: str | Table, agenda_item: str | None = None, draft: bool 
 
 
 def read_minutes(paper: Paper, ctx: Context) -> Minutes:
-    """Label a paper as minutes and extract them."""
-    return build_minutes(label_minutes(paper.items, paper.pages, ctx.properties), paper, ctx)
+    """Label a paper as minutes, extract them and flag the private ones."""
+    minutes = build_minutes(label_minutes(paper.items, paper.pages, ctx.properties), paper, ctx)
+    return with_exempt_items(minutes, corrected=())
 
 
 def paper_of(*texts: str | Table, agenda_item: str | None = None, draft: bool = False) -> Paper:
