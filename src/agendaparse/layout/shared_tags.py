@@ -5,7 +5,7 @@ from itertools import groupby, pairwise
 
 from agendaparse.document import Block, Line
 from agendaparse.document.blocks import is_bullet
-from agendaparse.grammar.numbers.clause_series import ClauseSeries, is_first_label
+from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_from_lines
@@ -14,6 +14,8 @@ from agendaparse.layout.margins import next_word_fitted, size_of
 from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tolerances import ALIGNED_PT, SHORT_LINE_PT, TITLE_SIZE_STEP_PT
 from agendaparse.utils.grouping import group_consecutive
+
+_FIRST_NUMERALS = ("1", "a", "A", "i")
 
 
 def split_paragraph(block: Block) -> list[Block]:
@@ -54,16 +56,17 @@ def split_clauses(block: Block) -> list[Block]:
 
 def _clause_starts(block: Block) -> list[int]:
     """The indices of the lines that start with the next label, or with the first one under a colon."""
-    series = ClauseSeries([block.label])
+    labels = [block.label]
     starts: list[int] = []
     for index, (above, line) in enumerate(pairwise(block.lines), 1):
         label, rest = split_label(line.text)
         if label is None or not rest:
             continue
         is_same_bullet = label == block.label and is_bullet(label)
-        is_next = is_same_bullet or series.is_next(label) or (above.text.endswith(":") and is_first_label(label))
-        if is_next and _is_typed_break(above, line, block):
-            series.add(label)
+        is_first = above.text.endswith(":") and label.strip("().").rpartition(".")[2] in _FIRST_NUMERALS
+        is_next = any(is_next_label(earlier, label) for earlier in (labels[0], labels[-1]))
+        if (is_same_bullet or is_first or is_next) and _is_typed_break(above, line, block):
+            labels.append(label)
             starts.append(index)
     return starts
 
