@@ -21,12 +21,12 @@ MAX_RULE_CHARS = 600  # between the mention of a standing order and the words th
 
 _COUNTS = {"item": 1, "two": 2, "three": 3, "four": 4, "five": 5}
 _STEMS = ("exclu", "withdraw", "to leave", "private", "session", "gwahardd")
-_CLOSING_STEMS = ("private", "session", "camera", "to leave", "left", "withdr", "close")
+_CLOSING_STEMS = ("private", "session", "camera", "to leave", "left", "withdr", "close", "part")
 
 _EXCLUSION = regex.compile(
     r"""
       \b exclu(?:de|sion|ding) (?:\W+(?:of|the|all|any|members|from|meeting)){0,6} \W+ (?:press|public)\b
-    | \b (?:press|public)\b [^.;]{0,60} \b(?:be|are|is|was|were) \s (?:\w+\s)? excluded\b    # the public be excluded
+    | \b (?:press|public)\b [^.;]{0,60} \b(?:be|been|are|is|was|were) \s (?:\w+\s)? excluded\b  # the public be excluded
     | \b (?:press|public) \W+ exclusion\b
     | (?<!member\sof\sthe\s) \b (?:press|public) \s (?:will\sbe|be|are|were) \s \w+ed \s to \s (?:withdraw|leave)\b
     | \b (?:moved?|go|went) \s into \s (?:private|closed|confidential|exempt) \s session\b
@@ -37,15 +37,22 @@ _EXCLUSION = regex.compile(
 )
 _IN_PRIVATE = r"""
     (?: (?:in|into|to|entered|enter) \s (?:an?\s)? (?:private|closed|confidential|exempt) (?:\s\w+)? \s session
-      | in \s (?:private|camera) (?= \s*(?:$|[.,;:(]) | \s(?:to|for|at|as|due|because|under|and|with|from)\b ) )
+      | (?: in \s private | in(?:to)? \s camera | into \s part \s (?:2|ii|two) )
+        (?= \s*(?:$|[.,;:(]) | \s(?:to|for|at|as|due|because|under|and|with|from)\b ) )
+"""
+_THIS_BUSINESS = r"""
+    (?:this|following|next|remaining|remainder|rest) \s (?:\w+\s){0,2}
+    (?:item|matter|business|meeting|agenda|report|application|discussion|debate|hearing|minute|proceeding)s?
 """
 _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe its parts
     rf"""
       \b (?:meeting|council|committee|board|cabinet|panel|members|councillors) \s (?:(?:then|now|was)\s){{0,2}}
       (?: (?:continued|resumed|proceeded|reconvened|moved|went|passed|held) \s | (?=entered) ) {_IN_PRIVATE}
-    | \b (?:resolved|agreed) \b [^.;]{{0,40}} \b (?:(?:continue|proceed|move|go)s?\s|(?=enter)) {_IN_PRIVATE}
-    | \b (?:this|following|next|remaining|remainder|rest) \s [^.;]{{0,40}}  # The next item was heard in private
-      \b (?:taken|considered|discussed|heard|held|conducted|dealt\swith) \s {_IN_PRIVATE}
+    | \b (?:resolved|agreed) \b [^.;]{{0,40}} \b (?:(?:continue|proceed|move|go|sit)s?\s|(?=enter)) {_IN_PRIVATE}
+    | \b (?:resolved|agreed) \s to \s (?:take|consider|discuss|hear) \s (?:the\s)? {_THIS_BUSINESS} \s {_IN_PRIVATE}
+    | \b (?: {_THIS_BUSINESS} | this\swas ) \s [^.;]{{0,40}}  # The next item was heard in private
+      \b (?:taken|considered|discussed|heard|held|conducted|dealt\swith|took\splace) \s {_IN_PRIVATE}
+    | ^ (?=in\s) {_IN_PRIVATE} ,? \s (?:it\swas|members|the)\b  # In closed session, it was resolved
     """,
     regex.IX,
 )
@@ -71,7 +78,29 @@ _OTHER_MEETING = regex.compile(
                                | the \s (?:jan|febr|march|april|may|ju[nl]|aug|sept|oct|nov|dec)\w* )
       \s (?:\w+\s){0,3} meeting  # at its last meeting
     | \b (?:last|next) \s (?:week|month|year) \b
-    | \b (?:reported|recalled|complained|said|told\s\w+) \s that \b .{0,80} \b (?:session|private|excluded) \b
+    | \b (?:session|private|excluded) \s on \s (?: \w+day | \d\d?(?:st|nd|rd|th)? \s \w+ ) \b
+    | \b (?:reported|recalled|complained|said|told\s\w+) \s that \b
+      (?: (?! \b(?:and|so) \s (?:it|the\s(?!public|press)) ) . ){0,80} \b (?:session|private|excluded) \b
+    """,
+    regex.IX,
+)
+_AUTHORITY = regex.compile(  # "As agreed at the last meeting,"
+    r"(?:^|,\s|\bthat\s) \K (?:as|which|under|in\saccordance\swith|pursuant\sto|further\sto) \b [^,]{1,120} (?=,)",
+    regex.IX,
+)
+_PURPOSE = regex.compile(  # "... be excluded to discuss next year's pay"
+    r"""
+    \b (?:exclu\w+|session|private|camera) \b .{0,80}? \K
+    \s (?:to\s(?:discuss|consider|hear|allow|enable)|while|whilst|because|as|due\sto|in\sview|for) \b .*
+    """,
+    regex.IX,
+)
+_FURTHER_BUSINESS = regex.compile(  # "... went into closed session and resolved to sell"
+    r"""
+    \b (?:exclu\w+|session|private|camera) \b .{0,80}? \K
+    (?: (?:,|\sand|\swhere) \s (?:(?:it\swas|members|the\s\w+)\s)? (?:resolved|agreed|decided) \s (?:that|to)
+      | \sand \s that ) \b
+    (?! .{0,80} \b (?:exclu\w+|withdraw|leave|remain|stay|recording|minutes?|public\sinterest) \b )
     """,
     regex.IX,
 )
@@ -91,10 +120,12 @@ _LISTS_SUBJECTS = regex.compile(  # "the following items: 9. Leases 10. Staffing
 )
 _FORMALITY = regex.compile(
     r"""
-      \b (?: schedule\s12\s?a | exempt\sinformation | public\sinterest | information\s(?:relating|which|in\srespect)
+      \b (?: schedule\s12\s?a | exempt\sinformation
+           | public\sinterest\s(?:test|in\s(?:maintaining|withholding|disclos\w+)) | to\sthe\spublic\sinterest
+           | information \s (?: relating\sto\s(?:an?y?|the\sfinancial) | which\s(?:is\slikely|reveals) | in\srespect )
            | admission\sto\smeetings | government\s(?:\(\w+\)\s)?act ) \b  # the ground
     | \b (?:meeting\s(?:\w+\s){0,2}(?:closed|ended|concluded|finished|rose|adjourned) | closed\sthe\smeeting
-           | left\sthe\s(?:meeting|room|chamber|hall)
+           | left\sthe\s(?:meeting|room|chamber|hall) (?= \W*$ | \s(?:at|and\sdid\snot)\b )
            | no\s(?:(?:further|other)\sbusiness|members\sof\sthe\spublic) ) \b
     | ^ \W* (?: (?: (?:it|this|the|motion|was|vote|all|in|favour|for|against|carried|unanimous(?:ly)?|agreed|resolved
                     |approved|and|none|chair(?:man)?|signed|dated?|\d+) \b \W* )*  # Carried unanimously.
@@ -120,6 +151,7 @@ _NO_CERTAIN_ITEM = regex.compile(
 _NOT_PASSED = regex.compile(
     rf"""
       \b (?:not|no|unnecessary|whether|why|would|might|could)\b (?:\s\w+){{0,6}} \s exclu    # no need to exclude
+    | \b (?:not|no|unnecessary)\b (?:\s\w+){{0,2}} \s (?:go|move) \s into \b
     | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:{DEFEATED}|withdrawn|not\sseconded)\b
     | (?: \b(?:motion|proposal|this) | (?:^|[,.;]\s|\b(?:but|vote|hands)\s)(?:it|which) ) \s (?:was\s)? {LOST} \b
       (?! \s (?:\w+ly\s)? (?:under|within|in(?:to)?|outside|due(?!\sto)|to\sbe) \b )         # not "this fell under"
@@ -128,9 +160,11 @@ _NOT_PASSED = regex.compile(
     """,
     regex.IX,
 )
-_PASSED = regex.compile(r"\b(?:resolved|agreed|were|went|moved)\b|^\W*that\b|\bbe\sexcluded", regex.IX)
+_NOT_NEEDED = regex.compile(r"\W*(?:\w+\s){0,3}not\s(?:required|necessary|needed)\W*", regex.IX)
+_SETTLED = regex.compile(r"\b(?:resolved|agreed|carried|went|entered|(?:were|been)\s(?:\w+\s)?excluded)\b", regex.IX)
+_PASSED = regex.compile(r"\b(?:resolved|agreed|were|been|went|moved)\b|^\W*that\b|\bbe\sexcluded", regex.IX)
 _OF_MEETING = regex.compile(
-    r"\b(?:press|meeting|session|items?|business|act|exempt|confidential)\b|(?:excluded|public)\W*$", regex.IX
+    r"\b(?:press|meeting|session|items?|business|act|exempt|confidential|withdraw)\b|(?:excluded|public)\W*$", regex.IX
 )
 _NAMED_ITEMS = regex.compile(  # "items 7, 9a and 11 to 13"
     r"""
@@ -155,7 +189,9 @@ _NEXT_ITEMS = regex.compile(rf"\b(?:following|next)\s(?:agenda\s)?({'|'.join(_CO
 _REMAINING = regex.compile(r"\b(?:following|remaining|remainder|rest\sof|below)\b", regex.IX)
 _READMITTED = regex.compile(
     r"""
-      (?:public|press)\b .{0,30} \b(?:re-?admitted|return(?:ed)?|re-?joined)      # The public were readmitted
+      (?:public|press)\b .{0,30} \b(?:re-?admitted|re-?joined)                    # The public were readmitted
+    | (?:public|press) \s (?:and\s.{1,25}\s)? (?:(?:were|are|then|had|\w+ed|back|to)\s){0,4}
+      return(?:ed)? \b (?!\s(?:the|an?|his|her|their)\b)                          # but not "returned the keys"
     | re-?(?:open|admi)\w* \s (?:(?:to|of|the)\s){0,2} (?:press|public)           # The meeting reopened to the public
     | re(?:turn|sum|conven)\w* \s (?:to|in) \s (?:open|public)\b                  # It resumed in open session
     """,
@@ -284,11 +320,25 @@ def _minuted_exclusions(minute: Business) -> list[str]:
     """The sentences of a minute that close this meeting."""
     lines = filter(_mentions_closing, minute.text.splitlines())
     found = [text for line in lines for _, text in sentences(line) if _mentions_closing(text)]
-    if not found or _NOT_PASSED.search(minute.text[minute.text.rindex(found[-1]) :]):
+    if not found:
+        return []
+    first_and_last = (minute.text.index(found[0]), minute.text.rindex(found[-1]))
+    if all(_is_not_passed(minute.text, start) for start in first_and_last):
         return []
     if mentions_exclusion(minute.title):
         return found
     return [text for text in found if _closes_this_meeting(text, minute)]
+
+
+def _is_not_passed(text: str, start: int) -> bool:
+    """Whether the exclusion at an offset failed. A motion that is lost after it was settled is private business."""
+    rest = text[start:]
+    follows_cue = _CUE_ONLY.search(text[:start]) is not None
+    for offset, sentence in _sentences_of_lines(rest):
+        if follows_cue or _SETTLED.search(sentence) or _states_closing(sentence):
+            end = offset + len(sentence)
+            return bool(_NOT_PASSED.search(rest[:end]) or _NOT_NEEDED.fullmatch(rest[end:]))
+    return _NOT_PASSED.search(rest) is not None
 
 
 def _mentions_closing(text: str) -> bool:
@@ -307,12 +357,13 @@ def _states_closing(text: str) -> bool:
 def _closes_this_meeting(sentence: str, minute: Business) -> bool:
     if not (_states_closing(sentence) or (_OF_MEETING.search(sentence) and _PASSED.search(sentence))):
         return False
-    if _OTHER_MEETING.search(sentence) and not (_is_onward(sentence) or _THIS_ITEM.search(sentence)):
+    main_clause = _PURPOSE.sub("", _AUTHORITY.sub("", sentence))  # the rest may name any meeting or rule
+    if _OTHER_MEETING.search(main_clause) and not (_is_onward(sentence) or _THIS_ITEM.search(sentence)):
         return False
     before = minute.text[: minute.text.rindex(sentence)]
     if _CLOSED_TO_PUBLIC.search(sentence) and not _CONFIDENTIAL.search(sentence):
         return not _PUBLIC_SPEAKING.search(f"{minute.title} {before}")  # else only their turn to speak ends
-    return not _is_wording_of_rule(sentence, before[-MAX_RULE_CHARS:])
+    return not _is_wording_of_rule(main_clause, before[-MAX_RULE_CHARS:])
 
 
 def _is_wording_of_rule(sentence: str, before: str) -> bool:
@@ -341,6 +392,8 @@ def find_private_part(business: Sequence[Business], index: int) -> list[range]:
     for offset, sentence in _sentences_of_lines(minute.text):
         if sentence in closing:
             is_closed = True
+            if start is None and (business_in_it := _FURTHER_BUSINESS.search(sentence)):
+                start = offset + business_in_it.start()
         elif _READMITTED.search(sentence):
             if start is not None:
                 parts.append(range(start, offset))

@@ -32,7 +32,7 @@ _MARKING = regex.compile(
         (?: \ (?:of|to)\ the\ local\ government\ act [^.,]{{0,30}} )? \W*
       | (?: (?:classification|status|access(?:\ level)?|open\W+(?:or\ )?exempt | this\ \w+\ is) \W+ (?:fully\ )? )?
         {_MARK}                                                                 # Classification: Exempt
-        (?: \W+ (?:minutes|report|appendix|annex|paper|document|information|draft) (?:\ \w{{1,2}})? )?  # Exempt minutes
+        (?: \W+ (?:minutes?|report|appendix|annex|paper|document|information|draft) (?:\ \w{{1,2}})? )?  # Exempt paper
         (?: \W* | (?!-\w) \s*[:(–—-] .*
           | \ (?:by\ virtue|under|minutes\ of|from\ publication|(?<=report\ )(?:to|of)) \b .* )  # Exempt under ...
     )

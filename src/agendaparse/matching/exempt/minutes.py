@@ -1,9 +1,11 @@
 """Decide which minutes were taken in private, and which were closed part-way."""
 
 from collections.abc import Container, Sequence
+from itertools import pairwise
 from typing import Final
 
 from agendaparse.grammar.meetings.exclusions import END_OF_GROUP, Business, find_exempt, find_private_part
+from agendaparse.grammar.reports.markings import is_marking, read_markings, states_exemption
 from agendaparse.grammar.text import letters_of
 from agendaparse.matching.exempt.flags import flagged, with_values
 from agendaparse.models import MinuteItem, Minutes
@@ -22,7 +24,7 @@ def with_exempt_items(minutes: Minutes, corrected: Container[int]) -> Minutes:
         elif item.exempt or minutes.in_exempt_section or position in closed:
             items.append(flagged(item, True))
         else:
-            items.append(_closed_part_way(item, find_private_part(business, position)))
+            items.append(_closed_part_way(item, find_private_part(business, position) or _marked_part(item)))
     return with_values(minutes, items=tuple(items))
 
 
@@ -42,6 +44,17 @@ def _as_business(items: Sequence[MinuteItem]) -> tuple[list[Business], list[int]
 
 def _text_of(item: MinuteItem) -> str:
     return "\n".join(paragraph.text for paragraph in item.paragraphs)
+
+
+def _marked_part(item: MinuteItem) -> list[range]:
+    """The characters after a paragraph that is a mark. "This report is exempt" says nothing of the minute."""
+    texts = [paragraph.text for paragraph in item.paragraphs]
+    start = 0
+    for text, following in pairwise(texts):
+        start += len(text) + 1
+        if is_marking(text) and not states_exemption(text) and next(read_markings([text, following])):
+            return [range(start, len(_text_of(item)))]
+    return []
 
 
 def _closed_part_way(item: MinuteItem, private: Sequence[range]) -> MinuteItem:

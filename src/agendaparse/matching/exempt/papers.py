@@ -77,9 +77,11 @@ def _is_marked(section: Section, reports: Sequence[Report], *, is_named: bool) -
 
 def _is_under_mark(section: Section, before: Section) -> bool:
     """Whether the page on which a paper starts is headed by a mark, which was left to the paper before."""
+    if section.first_page is None:  # without pages, only a heading with nothing under it is known to be the next's
+        return any(read_markings(_lines([block for block in before.blocks[-1:] if block.kind == "heading"])))
     above = [block for block in before.blocks if block.where and block.where[0].page == section.first_page]
     is_own_paper = before.first_page == section.first_page and before.kind != "other"
-    if section.first_page is None or is_own_paper or len(above) > TOP_BLOCKS:
+    if is_own_paper or len(above) > TOP_BLOCKS:
         return False
     return any(read_markings(_lines(above)))
 
