@@ -171,11 +171,11 @@ class Scripted:
         return answer if isinstance(answer, str) else json.dumps(pointed(answer, request.prompt))
 
 
-def parse(text, answer, folder, parts=None, **settings):
+def parse(text, answer, folder, parts=None, profile=None, **settings):
     """Parse a Markdown text with a model that gives this answer."""
     model = answer if callable(answer) else Scripted(answer)
     model = agendaparse.ModelSettings(model, **settings)
-    return agendaparse.parse(text.encode(), form="markdown", parts=parts, model=model, answers=folder)
+    return agendaparse.parse(text.encode(), form="markdown", parts=parts, profile=profile, model=model, answers=folder)
 
 
 def with_minute(text, fields, folder, *later):

@@ -58,10 +58,7 @@ def test_a_named_model_is_asked_about_the_new_pages(tmp_path):
     model = Scripted(UNFAMILIAR_ANSWER)
     first = agendaparse.parse(PDF, model=model, answers=tmp_path)
     rename(tmp_path, "p1-3", "p1-2")
-    assert (agendaparse.parse(PDF, model=model, answers=tmp_path), len(model.requests)) == (
-        first,
-        2,
-    )
+    assert (agendaparse.parse(PDF, model=model, answers=tmp_path), len(model.requests)) == (first, 2)
 
 
 def test_without_pages_an_answer_follows_its_paper(tmp_path):
