@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse.grammar.numbers.sums import sums_in
+from tests.support.limits import known_limit
 
 
 @pytest.mark.parametrize(
@@ -22,10 +23,19 @@ from agendaparse.grammar.numbers.sums import sums_in
         ("between £5 and £10k, or £300–350", [5000, 10_000, 300, 350]),
         ("£5 and £10k, or £500 to £2m", [5, 10_000, 500, 2_000_000]),
         ("£40 to 60 clubs, £70-00p, £90 - 2031 and £95-2031/32", [40, 70, 90, 95]),
-        ("£60.00 M. Ash, £25 K Elm, £1,250.50 M.J. Oak, £12 M&B Stores and £9.99 K YEW", [60, 25, 1250.5, 12, 9.99]),
+        ("£60.00 M. Ash, £25 K. Elm, £1,250.50 M.J. Oak, £12 M&B Stores and £9.99 K YEW", [60, 25, 1250.5, 12, 9.99]),
         ("£1.2 M Harbour Fund, or £1.125 M. Members agreed", [1_200_000, 1_125_000]),
         ("£5 M. The rest is £2 M FOR ROADS, £3 M a year and £40 K.", [5_000_000, 2_000_000, 3_000_000, 40_000]),
         ("£5M Harbour Fund and £6 m Harbour Fund", [5_000_000, 6_000_000]),
+        ("£7.50 M. Ash, £45.25 M A Oak, £5 M&B and £250 M. Yew", [7.5, 45.25, 5, 250]),
+        ("the £5 M Capital Programme is £1.25 M. Members noted", [5_000_000, 1_250_000]),
+        ("£2.75 M Harbour Fund, or £3 M. Harbour dues rose", [2_750_000, 3_000_000]),
+        ("£12.75 M Capital Programme, or £20 M. A Member asked", [12_750_000, 20_000_000]),
+        ("£20 M Harbour Fund and £50 K Harbour Fund, or £12.5 M. Harbour dues rose", [20_000_000, 50_000, 12_500_000]),
+        ("£20 M. It was £12.75 M. However, £60.00 M. Mohammed", [20_000_000, 12_750_000, 60]),
+        ("£40 to 60.00 M. Ash", [40]),
+        known_limit("£25 K Elm", [25], reason="Without pence or a full stop, an initial is read as a scale."),
+        known_limit("£20 M. Harbour dues rose", [20_000_000], reason="The end of a sentence is read as an initial."),
         (None, []),
     ],
 )

@@ -9,9 +9,6 @@ from agendaparse.grammar.values import parse_float
 
 FRACTIONS = {"¼": ".25", "½": ".5", "¾": ".75"}
 _CURRENCY_SIGNS = ("£", "pound", "gbp")
-_NO_NAME = "the|this|that|these|there|it|in|is|was|will|and|for|from|of|on|per|to"  # "£5 M. The rest", "£5 M FOR ROADS"
-# A payee's initial, as in "£60.00 M. Ash" and "£12 M&B". Pence have two digits, so "£1.2 M Harbour Fund" has a scale.
-_INITIAL = rf"(?<!\.\d|\.\d{{3,6}}) \s (?-i:[KM]) (?: \.\s? | \s?&\s? | \s ) (?!(?:{_NO_NAME})\b) (?-i:\p{{Lu}})"
 _SUM = regex.compile(
     rf"""
     (?P<pound> £\s? | \bGBP\s? | (?<![\d,.]) )
@@ -20,11 +17,18 @@ _SUM = regex.compile(
              | \d{{1,12}} | (?<=£) (?=[¼½¾]) )
     (?: (?P<fraction> \.\d{{1,6}} ) | \s? (?P<fraction> [¼½¾] ) )?
     (?! [,.]?\d )                                                       # but not £1,25
-    (?: (?!{_INITIAL})
-        [-‐‑\s]? (?P<scale> {SCALE_WORD} ) (?: (?<=ion) s )? \b )?      # £1.2m, £3 million, £3-million
+    (?: [-‐‑\s]? (?P<scale> {SCALE_WORD} ) (?: (?<=ion) s )? \b )?      # £1.2m, £3 million, £3-million
     (?P<word> \spounds\b )?                                             # 500 pounds
     """,
     regex.IGNORECASE | regex.VERBOSE,
+)
+_INITIAL = regex.compile(
+    r"""
+    (?<=\s) [KM]
+    (?: (?: \. | \s?&\s? ) \p{Lu} \b                                    # M.J. Oak, M&B
+      | (?P<stop> \. )? \s? (?: \p{Lu} \.? \s )? (?P<name> \p{Lu} \p{L}* ) )  # M. Ash, M A Oak
+    """,
+    regex.VERBOSE,
 )
 _PERCENTAGE = regex.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,6})?(?=\s?(?:%|per\s?cent))")
 _PENCE = regex.compile(r"(?<![\d.,£])\d{1,2}(?=p\b(?!\.m)|\spence\b)")
@@ -72,7 +76,7 @@ def _is_range(low: regex.Match[str], high: regex.Match[str]) -> bool:
         return False
     if "and" in joint[0] and not low.string.endswith(("between ", "Between "), 0, low.start()):
         return False
-    return bool(high["scale"] or (joint["dash"] and not low.string.startswith("/", high.end())))
+    return bool(_scale(high) or (joint["dash"] and not low.string.startswith("/", high.end())))
 
 
 def _pounds(found: regex.Match[str], scale: str) -> float:
@@ -85,4 +89,32 @@ def _number(found: regex.Match[str]) -> float:
 
 
 def _scale(found: regex.Match[str]) -> str:
-    return (found["scale"] or "").casefold()
+    if not found["scale"] or _is_initial(found):
+        return ""
+    return found["scale"].casefold()
+
+
+def _is_initial(found: regex.Match[str]) -> bool:
+    """Whether the letter after a sum is a payee's initial, as in "£60.00 M. Ash", and not "£5 M Harbour Fund".
+
+    Both are printed alike, so the figure must look like a payment, and the next word like a name.
+    """
+    initial = _INITIAL.match(found.string, found.start("scale"))
+    if initial is None:
+        return False
+    if not initial["name"]:
+        return True
+    if not _may_be_surname(initial["name"]):
+        return False
+    fraction = found["fraction"] or ""
+    if found["scale"] == "M" and len(found["whole"]) == 1 and not fraction.endswith("0"):
+        return False  # "£5" and "£1.25" are usual as millions, and rare as payments
+    has_pence = len(fraction) == len(".00")
+    return has_pence or bool(initial["stop"] and not fraction)
+
+
+def _may_be_surname(word: str) -> bool:
+    from agendaparse.grammar.line_starts import cannot_be_name  # slow to import, and seldom needed
+    from agendaparse.grammar.names.words import NON_NAME_WORDS
+
+    return word.lower() not in NON_NAME_WORDS and not cannot_be_name(word)
