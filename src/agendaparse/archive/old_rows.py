@@ -53,12 +53,11 @@ def upgrade_resolutions(resolutions: Sequence[Row], motions: Sequence[Row], file
     """Add to the resolutions from before 0.5, which all have a cue, a row without an id for each other decision."""
     # A pack that is exported without an archive has no version, so only its records show how recent it is.
     complete = {row["pack"] for row in resolutions if row["basis"] in ("narrative", "motion")}
-    complete |= {
-        pack for pack, file in files.items() if file.version and ALL_DECISIONS not in release_lacks(file.version)
-    }
+    versions = {row["pack"]: files.get(row["pack"], PackFile()).version for row in motions}
+    complete |= {pack for pack, version in versions.items() if version and ALL_DECISIONS not in release_lacks(version)}
     by_minute = grouped(resolutions, "minute")
     for minute, own in grouped((row for row in motions if row["pack"] not in complete), "minute").items():
-        lacks = release_lacks(files.get(own[0]["pack"], PackFile()).version)
+        lacks = release_lacks(versions[own[0]["pack"]])
         by_minute[minute] = _with_carried(by_minute[minute], own, has_links=VOTE_LINKS not in lacks)
     return [row for rows in by_minute.values() for row in rows]
 

@@ -76,6 +76,21 @@ def test_a_list_loads_no_paper_and_keeps_none(archive, monkeypatch):
     assert len(archive.meetings().to_frame()) == len(pickle.loads(pickle.dumps(meetings))) == 4
 
 
+@pytest.mark.parametrize(("dates", "keyless"), [(("4 June 2030", "2 July 2030"), 0), (("a Monday", "a Friday"), 2)])
+def test_a_meeting_reads_only_the_parts_that_have_its_rows(tmp_path, monkeypatch, dates, keyless):
+    monkeypatch.setattr("agendaparse.archive.writing.writer.MERGED_ROWS", 1)
+    for title, date, present in zip(("Pier", "Ferry"), dates, ("Ann Ash and Bo Elm", "Cy Oak"), strict=True):
+        text = minutes((title, CLAUSES.format(title)), date=date, present=present)
+        archive = archive_of(tmp_path, {f"{title}.md": text})
+    assert len(archive.tables.resolutions.dataset.files) == 2
+    assert len(archive.tables.meetings.where(meeting_key=None)) == keyless
+    found = {
+        (meeting.decisions()[0].minute_title, len(meeting.tables.resolutions.dataset.files), len(meeting.tables.items))
+        for meeting in pickle.loads(pickle.dumps(archive.meetings()))
+    }
+    assert found == {("Pier", 1, 3), ("Ferry", 1, 3)}
+
+
 def test_each_record_names_its_file(archive):
     meeting = archive.meeting(committee="Cabinet", date="2030-06-04")
     records = (meeting.agenda[0], meeting.reports[0].recommendations[0], meeting.decisions()[0].clauses[1])

@@ -2,6 +2,7 @@
 
 from typing import NamedTuple
 
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.private_items import items_with_exempt_text
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import FILE_COLUMNS
@@ -28,7 +29,8 @@ def judged_items(tables: Tables) -> list[JudgedItem]:
     """Judge the clauses in the tables of a meeting, in the order of its items. The view would judge every meeting's."""
     if not len(tables["recommendations"]) or not len(tables["minutes"]):
         return []
-    files = tables.whole["files"]  # they are of no meeting
+    packs = {row["pack"] for name in ("all_minutes", "all_reports") for row in tables[name].rows("pack")}
+    files = tables.whole["files"].filter(is_in("pack", packs))  # they are of no meeting
     rows = grouped(judged_clauses(tables, files.rows(*FILE_COLUMNS, "appendix")), "item_id")
     items = sorted(tables["items"].rows("id", "title", "position"), key=lambda item: item["position"] or 0)
     exempt = items_with_exempt_text(tables)

@@ -22,6 +22,7 @@ from agendaparse.archive.query.exempt_rows import FLAGGED_TABLES, exempt_rows
 from agendaparse.archive.query.frames import table_frame
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.paper_flags import with_paper_flags
+from agendaparse.archive.query.part_keys import PartKey, parts_with
 from agendaparse.archive.query.person_names import name_sources, with_person_names
 from agendaparse.archive.query.rows import Readers
 from agendaparse.archive.query.shared_texts import table_of
@@ -70,6 +71,7 @@ class TableReader(Result):
         condition: The filter on its rows, or None.
         compute: A function that returns the rows, for a table that is derived and not stored.
         keeps_spellings: Whether `name` and the like are as printed, and not each person's one name.
+        part_key: A value that `condition` requires. Files without it are not read.
     """
 
     name: str
@@ -77,6 +79,7 @@ class TableReader(Result):
     condition: pc.Expression | None = None
     compute: Callable[[], pa.Table] | None = None
     keeps_spellings: bool = False
+    part_key: PartKey | None = None
 
     @property
     def about(self) -> ArchiveTable:
@@ -114,10 +117,10 @@ class TableReader(Result):
         if self.compute is not None:
             return ds.dataset(self.compute())
         opened, key = self.catalogue.lookup_tables, ("dataset", self.name)  # each filter makes a new reader
-        if key not in opened:
-            with self.catalogue.scanning(self.name):
+        with self.catalogue.scanning(self.name):
+            if key not in opened:
                 opened[key] = open_table(self.catalogue, self.name)
-        return opened[key]
+            return parts_with(self.part_key, self.catalogue, self.name, opened[key]) if self.part_key else opened[key]
 
     def scanned(self) -> ds.Dataset:
         """Return the filtered rows as an Arrow dataset."""
@@ -198,7 +201,7 @@ class TableReader(Result):
 
     def _tables_with_names(self) -> list[TableReader]:
         """A known body may have no rows here. So this table, which may be large, is read only if no meeting fits."""
-        return [TableReader("meetings", self.catalogue), replace(self, condition=None)]
+        return [TableReader("meetings", self.catalogue), replace(self, condition=None, part_key=None)]
 
     def _warn_of_unknown_name(self, column: str, name: str) -> None:
         tables = self._tables_with_names()
@@ -307,7 +310,11 @@ class Tables(Result):
     """
 
     def __init__(
-        self, catalogue: Catalogue, only: Mapping[str, pc.Expression] | None = None, known: Collection[str] = ()
+        self,
+        catalogue: Catalogue,
+        only: Mapping[str, pc.Expression] | None = None,
+        known: Collection[str] = (),
+        part_key: PartKey | None = None,
     ) -> None:
         """Open the tables of a catalogue, optionally filtered.
 
@@ -315,14 +322,16 @@ class Tables(Result):
             catalogue: The archive.
             only: Column → filter for the tables that have that column. Tables with none of the columns are empty.
             known: The ids of top-level records to leave out, except in the `all_` tables.
+            part_key: A value that the filters require, by which files are skipped.
         """
         self.catalogue = catalogue
         self._only = only
         self._known = known
+        self._part_key = part_key
 
     def __reduce__(self) -> tuple[type[Tables], tuple[object, ...]]:
         """Pickle the catalogue and the filters, and nothing that was read."""
-        return Tables, (self.catalogue, self._only, self._known)
+        return Tables, (self.catalogue, self._only, self._known, self._part_key)
 
     @cached_property
     def _readers(self) -> dict[str, TableReader]:
@@ -344,7 +353,9 @@ class Tables(Result):
         if hidden or self._known:
             doubted = None if self._known else hidden
             records = [readers[name].filter(is_new) for name in ("agenda_items", "minutes", "reports")]
-            readers["items"] = replace(readers["items"], compute=partial(_items, self.catalogue, records, doubted))
+            readers["items"] = replace(
+                readers["items"], compute=partial(_items, with_copies["items"], records, doubted)
+            )
         readers["decisions"] = replace(with_copies["decisions"], compute=cache(lambda: _decisions(readers)))
         readers["interests"] = TableReader("interests", self.catalogue, compute=cache(lambda: _interests(readers)))
         listed = cache(partial(_agenda_applications, self.catalogue))
@@ -381,12 +392,16 @@ class Tables(Result):
 
     def reopened(self) -> Tables:
         """Return the same tables, without anything that was read from them."""
-        return Tables(self.catalogue, self._only, self._known)
+        return Tables(self.catalogue, self._only, self._known, self._part_key)
 
     def _narrowed(self, reader: TableReader) -> TableReader:
         if self._only is None:
             return reader
         documents = (condition for column, condition in self._only.items() if column in reader.columns)
+        key = self._part_key
+        # An item may start in another pack than its meeting's, but a record is always in its own.
+        if key and key.column in reader.columns and (key.column != "pack" or reader.name in RECORD_TABLES):
+            reader = replace(reader, part_key=key)
         return reader.filter(next(documents, pc.scalar(False)))
 
     def __getitem__(self, name: str) -> TableReader:
@@ -457,13 +472,13 @@ def _once[T](catalogue: Catalogue, name: str, compute: Callable[[], T]) -> T:
     return found
 
 
-def _items(catalogue: Catalogue, records: Iterable[TableReader], packs: Collection[str] | None) -> pa.Table:
+def _items(stored: TableReader, records: Iterable[TableReader], packs: Collection[str] | None) -> pa.Table:
     """The rows of `items`. Those from some packs, or from all, are left out unless a visible record belongs to them."""
     used: set[str] = set()
     for table in records:
         used.update(table.to_arrow("item_id")["item_id"].unique().to_pylist())
     is_kept = is_in("id", used) if packs is None else is_in("id", used) | ~is_in("pack", packs)
-    return TableReader("items", catalogue).filter(is_kept).to_arrow()
+    return stored.filter(is_kept).to_arrow()
 
 
 def _agenda_applications(catalogue: Catalogue) -> pa.Table:
