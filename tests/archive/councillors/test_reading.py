@@ -375,6 +375,7 @@ POLLS = {  # each has its year, its winners and, for a by-election, "by"; then t
     "the winner of one serves the rest of a term": ("2026 AB, 2029 C by, 2030 D", "A 2030, B 2030, C 2030, D None"),
     "a ward with one seat": ("2026 A, 2027 B by, 2030 C", "A 2027, B 2030, C None"),
     "a by-election among thirds": ("2026 A, 2027 B, 2028 C by, 2030 D", "A 2030, B None, C None, D None"),
+    "a by-election in the first year of thirds": ("2026 A, 2027 B by, 2028 C", "A None, B None, C None"),
     "a ward that loses a seat": ("2026 AB, 2030 C", "A 2030, B 2030, C None"),
 }  # fmt: skip
 
@@ -401,6 +402,18 @@ def test_a_term_ends_at_the_next_election_for_its_seat(polls, ends):
 def test_without_ids_a_poll_for_one_seat_of_several_is_a_by_election():
     frame = results("2027 AB, 2031 C, 2032 DE").drop(columns="ballot_paper_id")
     assert ends_of_terms(frame) == "A 2032, B 2032, C 2032, D None, E None"
+
+
+@pytest.mark.parametrize(
+    ("other_wards", "ends"),
+    [
+        (["2026 D, 2030 E"], "A 2030, B 2030, C None"),
+        (["2026 D, 2030 E", "2026 F", "2026 G"], "A None, B None, C None"),
+    ],
+)
+def test_without_ids_a_poll_on_the_day_of_most_wards_is_no_by_election(other_wards, ends):
+    wards = [results(polls).assign(ward=f"Ward {at}") for at, polls in enumerate(["2026 AB, 2030 C", *other_wards])]
+    assert ends_of_terms(pd.concat(wards).drop(columns="ballot_paper_id")).startswith(ends)
 
 
 def test_results_with_a_loser_end_terms_whatever_their_header():

@@ -2,7 +2,7 @@
 
 import datetime as dt
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
 from agendaparse.archive.councillors.days import read_days
@@ -70,8 +70,13 @@ def end_at_next_election(winners: Sequence[Cells]) -> None:
     """Give each winner's term its last day, if the list has the next election for their seat."""
     dated = ((row, read_days(row.get("from", ""))) for row in winners)
     wards = group_pairs(((row.get("council"), row.get("ward")), (days.first, row)) for row, days in dated if days)
-    for rows in wards.values():
-        for poll, next_day in _with_next_polls(_polls(rows)):
+    ward_counts = Counter(council for council, _ in wards)
+    polling = Counter((council, day) for (council, _), rows in wards.items() for day in {day for day, _ in rows})
+    ordinary_days = group_pairs(
+        (council, day) for (council, day), count in polling.items() if count > max(1, ward_counts[council] / 2)
+    )
+    for (council, _), rows in wards.items():
+        for poll, next_day in _with_next_polls(_polls(rows, ordinary_days.get(council, ()))):
             for row in poll.winners:
                 row.setdefault("to", (next_day - dt.timedelta(days=1)).isoformat())
 
@@ -84,15 +89,18 @@ class _Poll(NamedTuple):
     is_by_election: bool
 
 
-def _polls(winners: Iterable[tuple[dt.date, Cells]]) -> list[_Poll]:
-    """The polls of a ward, in order. Without an id, a by-election fills one seat where an earlier poll filled more."""
+def _polls(winners: Iterable[tuple[dt.date, Cells]], ordinary_days: Container[dt.date]) -> list[_Poll]:
+    """The polls of a ward, in order, given the days on which most wards of its council voted.
+
+    Without an id, a by-election is on another day, and fills one seat where an earlier poll filled more.
+    """
     polls: list[_Poll] = []
     most_seats = 0
     for day, rows in sorted(group_pairs(winners).items()):
         if "ballot" in rows[0]:
             is_by_election = all(".by." in row.get("ballot", "") for row in rows)
         else:
-            is_by_election = len(rows) == 1 < most_seats
+            is_by_election = len(rows) == 1 < most_seats and day not in ordinary_days
         polls.append(_Poll(day, rows, is_by_election))
         most_seats = max(most_seats, len(rows))
     return polls
@@ -104,11 +112,14 @@ def _with_next_polls(polls: Sequence[_Poll]) -> Iterator[tuple[_Poll, dt.date]]:
     A by-election fills one seat, and does not say whose. So it ends a term only if the ward has no other.
     """
     sitting: list[tuple[_Poll, dt.date]] = []  # each with the day on which its seats were last up at an ordinary poll
+    ordinary_days = [poll.day for poll in polls if not poll.is_by_election]
     for poll in polls:
         if poll.is_by_election:
             since = max((start for _, start in sitting), default=poll.day)  # it serves the rest of another's term
             is_only_seat = sum(len(earlier.winners) for earlier, _ in sitting) == 1
-            ended = sitting if is_only_seat else []
+            # In a ward that elects by thirds, the list may start after the other seats were filled.
+            is_by_thirds = any(since < day < since + MIN_TERM for day in ordinary_days)
+            ended = sitting if is_only_seat and not is_by_thirds else []
         else:
             since = poll.day
             ended = [(earlier, start) for earlier, start in sitting if poll.day - start >= MIN_TERM]
