@@ -6,7 +6,7 @@ import io
 import os
 from collections.abc import Iterable, Sequence
 from itertools import islice
-from typing import Any, Final
+from typing import IO, Any, Final
 from xml.parsers import expat
 
 from agendaparse.archive.councillors.headers import likeness_to_header
@@ -76,12 +76,15 @@ def _csv_rows(text: str) -> Sheet:
 def _worksheets(file: Source) -> list[Sheet]:
     """The visible sheets of a workbook."""
     try:
-        from openpyxl import load_workbook
+        from openpyxl.reader.excel import ExcelReader  # unlike `load_workbook`, it also gives a sheet's markup
     except ImportError as error:
         raise MissingExtraError("A list in a workbook needs openpyxl.", remedy=how_to_install("excel")) from error
     try:
-        book = load_workbook(io.BytesIO(file.content()), read_only=True, data_only=True)
-        sheets = [_cells(sheet) for sheet in book.worksheets if sheet.sheet_state == "visible"]
+        reader = ExcelReader(io.BytesIO(file.content()), read_only=True, data_only=True)
+        reader.read()
+        paths = {sheet.name: relation.target for sheet, relation in reader.parser.find_sheets()}
+        visible = [sheet for sheet in reader.wb.worksheets if sheet.sheet_state == "visible"]
+        sheets = [_cells(sheet, reader.archive.open(paths[sheet.title])) for sheet in visible]
     except Exception as error:  # openpyxl raises whatever its zip and XML readers do
         reraise_interruption(error)
         raise refusal("is not an .xlsx workbook that can be read", "Save it as .xlsx or as CSV.") from error
@@ -90,12 +93,12 @@ def _worksheets(file: Source) -> list[Sheet]:
     return sheets
 
 
-def _cells(worksheet: Any) -> Sheet:
+def _cells(worksheet: Any, markup: IO[bytes]) -> Sheet:
     worksheet.reset_dimensions()  # the size that a file states is often wrong
     rows = islice(worksheet.iter_rows(), MAX_ROWS + 1)
     sheet = [list(map(_as_shown, row[:MAX_COLUMNS])) for row in rows]
     if len(sheet) <= MAX_ROWS:
-        _fill_merged_cells(sheet, _merged_ranges(worksheet))
+        _fill_merged_cells(sheet, _merged_ranges(markup))
     return _with_wide_top(sheet)
 
 
@@ -109,7 +112,7 @@ def _as_shown(cell: Any) -> str:
     return "" if value is None else str(value)
 
 
-def _merged_ranges(worksheet: Any) -> list[str]:
+def _merged_ranges(markup: IO[bytes]) -> list[str]:
     """The ranges, such as "A2:A4". openpyxl gives them only if it builds an object for every cell that they cover."""
     ranges = []
 
@@ -119,8 +122,7 @@ def _merged_ranges(worksheet: Any) -> list[str]:
 
     parser = expat.ParserCreate()
     parser.StartElementHandler = note
-    with worksheet._get_source() as markup:
-        parser.ParseFile(markup)
+    parser.ParseFile(markup)
     return ranges
 
 
