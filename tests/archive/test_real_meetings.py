@@ -101,8 +101,8 @@ def test_decisions(archive):
     decided = Counter(str(date) for date, _ in ask(archive, "What did a committee decide"))
     assert decided == {"2025-01-09": 6, "2025-01-30": 6}  # one is a deferral in narrative
     assert [str(row[0]) for row in ask(archive, "Which key decisions")] == ["2025-01-17", *["2025-01-30"] * 3]
-    large = [row[3:6] for row in ask(archive, "Decisions over")]
-    assert large == [(1_530_900_000, 41, 10), (405_000_000, 35, 0), (111_600_000, None, None)]
+    large = [row[3:6] for row in ask(archive, "Decisions over")]  # three other clauses are only noted
+    assert large == [(1_530_900_000, 41, 10), (1_419_000_000, 41, 10), (994_287_655, 41, 10), (405_000_000, 35, 0)]
     (record,) = archive.tables.decisions.where(basis="record").rows()  # four others are only proposed
     assert "Cabinet Member" in record["decided_by"]
     first = next(one for one in archive.timeline(record["title"]).events if one.kind == "decision")

@@ -106,6 +106,8 @@ DECISION_CLAUSES: Final = define_record_table(
         ("text", TEXT, "The text, verbatim."),
         ("kind", TEXT, "`resolved`, `recommended` or `noted`."),
         ("pounds", DECIMALS, "The sums of money that it prints."),
+        ("ayes", INTEGER, "Printed number of votes for the whole decision."),
+        ("noes", INTEGER, "Printed number of votes against it."),
         WARNING_CODES,
         EXEMPT,
         *_SOURCE,
