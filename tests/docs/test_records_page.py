@@ -9,6 +9,7 @@ import sys
 import pytest
 
 from tests.archive.papers import archive_of, minutes
+from tests.archive.query.view_samples import RECORD
 from tests.docs.examples import EXAMPLES, source_of
 from tests.support.markers import NEEDS_DEV
 
@@ -40,15 +41,19 @@ RagTable(rows=[vote])  # rejected
 
 def test_its_program_writes_each_decision_of_an_archive(tmp_path):
     text = "RESOLVED that £1.2m be spent, with a grant of £250,000."
-    archive_of(tmp_path / "archive", {"june.md": minutes(("Pier", text))})
+    closure = "Councillor Oak moved that the question be now put. This was carried."
+    papers = {"june.md": minutes(("Pier", text), ("Fees", closure)), "lake.md": RECORD.format("", "Boating Lake")}
+    archive_of(tmp_path / "archive", papers)
     (program,) = (source_of(*block) for block in EXAMPLES["records.md"] if "write_decisions" in source_of(*block))
     assert len(program.splitlines()) <= 25
     exec(program, names := {})
     names["write_decisions"](str(tmp_path / "archive"), str(tmp_path / "decisions.csv"))
-    (row,) = csv.DictReader((tmp_path / "decisions.csv").read_text("utf8").splitlines())
-    assert [row[name] for name in ("date", "title", "pounds", "file")] == [
-        "2030-06-04", "Pier", "1200000.00; 250000.00", "june.md",
-    ]  # fmt: skip
+    rows = csv.DictReader((tmp_path / "decisions.csv").read_text("utf8").splitlines())
+    assert [[row[name] for name in ("date", "title", "pounds", "file")] for row in rows] == [
+        ["2030-06-04", "Pier", "[1200000.0, 250000.0]", "june.md"],
+        ["2030-06-04", "Fees", "[]", "june.md"],
+        ["2030-05-20", "Boating Lake", "[8000.0]", "lake.md"],
+    ]
 
 
 @pytest.mark.extended
