@@ -12,7 +12,7 @@ WHEN = "Friday 20 June 2031, 7.30 pm, Mill Hall"
 DAY = "20 June 2031"
 PROSE = "Cars may be left behind the school, where stewards will show drivers the way."
 EVENTS = "1. Duck race\n2. Tug of war\n3. Barn dance"
-UNANNOUNCED = "A list that nothing calls an agenda, and that has no usual item, is not told from a letter's points."
+UNANNOUNCED = "With no committee, summons or usual item, a list under a title or prose is not told from a poster."
 
 
 def kind_of(text, kind="front_sheet", following=(), properties=None):
@@ -51,9 +51,9 @@ def test_a_publication_is_no_front_sheet(text):
         WHEN,
         f"{WHEN}\n{PROSE}",
         known_limit(f"# Allotments\n{WHEN}\n{PROSE}\n{EVENTS}", reason=UNANNOUNCED),
-        known_limit(f"# Pier Working Party\n20 June 2031\n{PROSE}\n{EVENTS}", reason=UNANNOUNCED),
+        f"# Pier Working Party\n20 June 2031\n{PROSE}\n{EVENTS}",
         f"Your attendance is requested on {WHEN} for the following.\n{EVENTS}",
-        known_limit(f"{WHEN}\nReview Financial Regulations\n{EVENTS}", reason=UNANNOUNCED),
+        f"{WHEN}\nReview Financial Regulations\n{EVENTS}",
         "20 June 2031\nApologies\nDeclarations of interest\nNewsletter\nAny other business",
         f"Old Forge, Smithy Lane, Little Ashby, ZZ1 2ZZ\nContact: Mrs Ann Mary Ash, weekday mornings\n{WHEN}",
         f"{WHEN}\nChairman: Cllr Bo Elm\nVice-Chairman: Cllr Ann Mary Ash\nPublished: 12 June 2031",
@@ -124,6 +124,7 @@ def test_a_newsletter_keeps_its_text_and_says_why_it_has_no_meeting():
     [
         "Question about the lamps\nMon, Dec 23, 2030 at 3:22 PM\nTo: Quarley Borough Council",
         "Quarley Borough Council\n23 December 2030\nAfter our meeting, I still have these questions.",
+        "Quarley Borough Council\nHarbour Committee\n23 December 2030, 3.22 pm",
     ],
 )
 def test_a_letter_with_numbered_points_is_no_agenda(opening):
@@ -131,3 +132,10 @@ def test_a_letter_with_numbered_points_is_no_agenda(opening):
     numbered = "\n".join(f"{number}. {point}" for number, point in enumerate([*points, "Any other business"], 1))
     pack = agendaparse.parse_text(f"{opening}\n\nDear Sir or Madam,\n\n{numbered}\n\nKind regards,\n\nAnn Ash\n")
     assert (pack.meeting, pack.agenda) == (None, ())
+
+
+def test_a_typed_list_under_a_date_and_a_place_is_an_agenda():
+    titles = ["Budget 2031/32", "Car parking charges", "Local Plan update"]
+    items = "\n".join(f"{number}. {title}" for number, title in enumerate(titles, 1))
+    pack = agendaparse.parse_text(f"Quarley Parish Council\n4 June 2030, 7.30 pm, Mill Hall\n\n{items}\n")
+    assert [item.title for item in pack.agenda] == titles

@@ -18,6 +18,7 @@ from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.text import POSTCODE, folded_words
 from agendaparse.split import Paper
+from agendaparse.split.pages.first_pages import SALUTATION
 from agendaparse.split.pages.minutes_pages import is_minutes_title, states_adoption
 
 PARAGRAPH_WORDS = 12
@@ -58,10 +59,15 @@ def calls_meeting(paper: Paper, sheet: FrontSheet) -> bool:
         return True
     if sheet.members:
         return True
-    if sheet.agenda.listed:
-        return _lists_business(sheet)
+    if _lists_business(sheet):
+        return True
     if found is None:
         return False
+    if sheet.agenda.listed:
+        if any(map(SALUTATION.match, texts)):  # a letter's points: a summons would have announced its meeting
+            return False
+        if _names_committee(found):
+            return True
     return _is_of_meeting(found) or _is_bare_heading(heading, found) or _opens_without_title(heading, found)
 
 
@@ -91,7 +97,7 @@ def _opening(paper: Paper) -> Iterator[Block]:
 
 def _above_items(paper: Paper, sheet: FrontSheet) -> list[Block]:
     listed = {id(source) for item in sheet.agenda.listed for block in item.blocks for source in block.sources}
-    return list(takewhile(lambda block: listed.isdisjoint(map(id, block.sources)), blocks_in(paper.items)))
+    return list(takewhile(lambda block: id(block) not in listed, blocks_in(paper.items)))
 
 
 def _at_top(texts: list[str]) -> Iterator[str]:
