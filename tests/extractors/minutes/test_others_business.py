@@ -22,6 +22,15 @@ def minutes_with(text, present=MEMBERS, head=HEAD):
         ("The Chair reported that there had been 31 applications, of which the Cabinet refused 6.", 0),
         ("The Chair said that over the past 12 months it had been busy and the Cabinet approved 12 grants.", 0),
         ("The Leader reported that during the year costs rose, so Members agreed to raise the fees.", 0),
+        ("Di Oak gave a short talk.\n\nThe club is growing. We decided to buy a second boat.", 0),
+        ("The tide was high. Di Oak spoke for the rowing club. We decided to buy a second boat.", 0),
+        ("The Chair reported that there had been 31 applications, of those the Cabinet refused 6.", 0),
+        ("We agreed to buy a new bench.", 1),
+        ("The Clerk reported that the bench was broken. We agreed to buy a new one.", 1),
+        ("The Clerk reported that the bench was broken, the Cabinet approved a new one.", 1),
+        ("After the Clerk explained that the lease had ended, Members approved the new lease.", 1),
+        ("The Clerk reported that costs had risen during the year and the Cabinet resolved to raise the rent.", 1),
+        ("The Clerk reported that costs had risen in the last 12 months; Members approved a rise in the rent.", 1),
         ("The Chair reported that the invoice had come and the Cabinet approved the payment.", 1),
         ("The Chair advised that a tour was possible, the Members agreed to go in May.", 1),
         ("The Chair reported that during the year the pier was shut twice and it was agreed to mend it.", 1),
@@ -30,6 +39,13 @@ def minutes_with(text, present=MEMBERS, head=HEAD):
 )
 def test_a_speakers_account_is_no_decision(text, decisions):
     assert len(minutes_with(text).decisions()) == decisions
+
+
+def test_we_in_a_report_is_not_the_meeting():
+    paper = (
+        f"{HEAD.format(MEMBERS)}2. Rowing Club Report\n\nWe decided to buy a boat.\n\n3. Close\n\nIt closed at 9 pm."
+    )
+    assert not agendaparse.parse_text(paper).minutes[0].decisions()
 
 
 @pytest.mark.parametrize(
@@ -41,6 +57,7 @@ def test_a_speakers_account_is_no_decision(text, decisions):
         ("Recommendation 3 was not approved.", 1),
         ("Recommendations 3 and 4 were approved and recommendation 5 was lost.", 2),
         ("The motion was lost.", 2),
+        ("The motion was lost following a vote.", 2),
         ("The following recommendations were discussed:", 2),
     ],
 )
@@ -93,6 +110,17 @@ def test_numerals_under_a_letter_are_sub_clauses(labels, outer):
     clauses = "\n".join(f"({label}) pier {number} be painted;" for number, label in enumerate(labels.split(), 1))
     (resolution,) = minutes_with(f"RESOLVED that\n{clauses}").items[1].resolutions
     assert [clause.label for clause in resolution.clauses] == outer.split()
+
+
+@pytest.mark.parametrize("gap", [" ", "\n\n"])
+@pytest.mark.parametrize("stop", ["", "."])
+def test_clauses_keep_their_decimal_labels(gap, stop):
+    lines = ["RESOLVED:", f"1.1{stop} That the plan be approved.", f"1.2{stop} That Council:", "a) pay;", "b) borrow."]
+    (resolution,) = minutes_with(gap.join(lines)).items[1].resolutions
+    assert [(clause.label, clause.text) for clause in resolution.clauses] == [
+        ("1.1", "That the plan be approved."),
+        ("1.2", "That Council: a) pay; b) borrow."),
+    ]
 
 
 @pytest.mark.parametrize(

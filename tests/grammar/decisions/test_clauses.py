@@ -19,3 +19,8 @@ def test_clauses_in_one_paragraph():
 def test_generated_clauses_are_read_back(clauses):
     text = " ".join(f"({chr(97 + i)}) {clause}" for i, clause in enumerate(clauses))
     assert [c.text for c in split_clauses(text)] == [" ".join(c.split()) if "  " not in c else c for c in clauses]
+
+
+def test_decimals_are_labels_only_at_the_start_of_a_clause_and_on_one_level():
+    assert split_clauses("that Policies 2.1. Housing and 2.2. Transport be kept") == []
+    assert [c.label for c in split_clauses("1. That it be let: 1.1 To Ash; 1.2 At cost. 2. That it end.")] == ["1", "2"]

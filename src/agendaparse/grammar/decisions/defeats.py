@@ -102,7 +102,8 @@ def defeated_labels(paragraph: str) -> frozenset[str] | None:
     labels = {label.lower() for label in _NAMED_LABEL.findall(match["subject"])}
     for first, last in _LABEL_RANGE.findall(match["subject"]):
         labels.update(map(str, range(int(first), int(last))))
-    return frozenset(labels) if labels or "following" in sentence or sentence.endswith((":", ":-")) else None
+    introduces_list = "the following" in sentence.lower() or sentence.endswith((":", ":-"))
+    return frozenset(labels) if labels or introduces_list else None
 
 
 def may_reject_clauses(line: str) -> bool:

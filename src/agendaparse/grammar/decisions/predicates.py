@@ -153,11 +153,13 @@ _REPORTING = regex.compile(
              | (?:noted|confirmed|added)(?=\ (?:the|it|this|s?he)\b) )\b""",
     regex.IX,
 )
-_REPORTED_THAT = regex.compile(rf"\b{SPEECH_VERB}\ that\b", regex.IX)
-_PAST_PERIOD = regex.compile(  # "in the past 12 months", "during the year"
-    r"\b(?:in|over|during)\ the\ (?:(?:past|last)\ (?:\w+\ )?(?:months|years?)|year)\b", regex.IX
+_OPEN_REPORT = regex.compile(  # before the subject of a clause that is still part of what somebody reported
+    rf"""\b{SPEECH_VERB}\ that,?\s
+    (?: (?:in|over|during)\ the\ (?:(?:past|last)\ (?:\w+\ )?(?:months|years?)|year)\b  # "said that during the year"
+      | .*\bof\ (?:which|those|these),?\ $                                             # "said that 9 came, of which"
+    )""",
+    regex.IX,
 )
-_NEW_CLAUSE = regex.compile(r"(?:\b(?:and|so|but|whereupon|after\ [\w ]{1,30},?)|[;:–—-])\ (?:\w+\ )?$", regex.I)
 _REPORTED_CONCESSION = regex.compile(  # the main clause is still to come: "said that although he was keen, it"
     rf"""\b{SPEECH_VERB}(?:\ that)?,?\ (?:(?:al|even\ )?though|whil(?:e|st)|when|despite)\b
     [^,;]*+ (?:,(?:\ \w+){{1,3}}\ )? (?<!\b(?:and|so)\ (?:the\ )?\w+\ )$""",
@@ -287,7 +289,7 @@ def _analyse(sentence: str, printed: str, start: int, end: int) -> Predicate:
         status = "conditional"
     elif form != "operative" and _is_earlier(verb, group, before, rest):
         status = "earlier"
-    elif collective is not None and _continues_report(verb, before, collective.start()):
+    elif collective is not None and _OPEN_REPORT.search(before, 0, collective.start()):
         status = "reported"
     else:
         status = _embedding(before, clause_start, form, is_own=is_own)
@@ -404,19 +406,6 @@ def _is_earlier(verb: str, group: set[str], before: str, rest: str) -> bool:
     if group & _PAST_ADVERBS or (group & {"has", "have"} and not is_notice):
         return True
     return _TIME_BEFORE.search(before) is not None or _TIME_AFTER.match(rest) is not None
-
-
-def _continues_report(verb: str, before: str, subject_start: int) -> bool:
-    """Whether a body's act is a later clause of what somebody reported: "said that 9 came, of which it refused 2".
-
-    A report on a past period covers its sentence. Any other ends at "and", or where the members agree to something.
-    """
-    report = _REPORTED_THAT.search(before, 0, subject_start)
-    if report is None:
-        return False
-    if _PAST_PERIOD.search(before, report.end()):
-        return True
-    return verb not in ("agree", "resolve") and _NEW_CLAUSE.search(before, report.end(), subject_start) is None
 
 
 def _embedding(before: str, clause_start: int, form: Form, *, is_own: bool) -> Status:

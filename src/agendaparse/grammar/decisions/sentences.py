@@ -20,7 +20,7 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, PRESIDER
 from agendaparse.grammar.names.words import HONORARY
 from agendaparse.grammar.reports.nil_values import is_nil_value
-from agendaparse.grammar.sentences import has_open_bracket, last_sentence, sentences
+from agendaparse.grammar.sentences import first_sentence, has_open_bracket, last_sentence, sentences
 from agendaparse.grammar.text import contains_any, folded_words
 from agendaparse.grammar.values import has_digits
 
@@ -54,6 +54,12 @@ _PHRASE_END = regex.compile(
     regex.VERBOSE,
 )
 _WE = regex.compile(r"\bwe(?: all)?$", regex.IGNORECASE)
+_INTRODUCES_ACCOUNT = regex.compile(  # the speaker's own words may follow, which they do not after "reported that"
+    r"""\b(?: spoke | addressed | wrote | (?:reported|said)(?!\ that) | (?:was|were)\ read | read\ (?:out|an?|the)
+            | (?:gave|presented|read)\ (?:\w+\ ){0,3}(?:account|introduction|presentation|report|talk|update) )\b""",
+    regex.IX,
+)
+_ACCOUNT_TITLE = regex.compile(r"\b(?:reports?|presentation|talk)\b", regex.IGNORECASE)
 _NOT_BUSINESS = regex.compile(rf"{_HEAD}(?:apolog\w+|amendments?|declarations?|interests?)\b", regex.IX)
 _MINUTES = regex.compile(rf"{_HEAD}minutes\b", regex.IX)
 _TRUE_RECORD = regex.compile(
@@ -364,7 +370,7 @@ def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Ite
             verdict = Objection.OTHER_AGENT
         if isinstance(verdict, Evidence) and (
             _is_elsewhere(predicate, reworded, before)
-            or _is_speakers_own(predicate)
+            or _is_speakers_own(predicate, before, context)
             or _is_opposition_of_others(predicate, before, context)
             or context.is_subordinate(predicate.body or "")
             or (reworded != sentence and _may_be_reported_refusal(predicate, before, context))
@@ -373,9 +379,13 @@ def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Ite
         yield reworded[predicate.start : predicate.end], verdict
 
 
-def _is_speakers_own(verb: Predicate) -> bool:
-    """Whether the subject is "we". Minutes quote reports by a club or a school, in which that is not the meeting."""
-    return verb.agent == "members" and _WE.search(verb.subject) is not None
+def _is_speakers_own(verb: Predicate, before: str, context: ItemContext) -> bool:
+    """Whether the subject is the "we" of somebody's account, such as a club's report. Elsewhere it is the meeting."""
+    if verb.agent != "members" or _WE.search(verb.subject) is None:
+        return False
+    if _ACCOUNT_TITLE.search(context.title):
+        return True
+    return any(map(_INTRODUCES_ACCOUNT.search, (before, first_sentence(context.opening))))
 
 
 def _may_be_reported_refusal(verb: Predicate, before: str, context: ItemContext) -> bool:

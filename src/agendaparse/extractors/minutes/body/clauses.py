@@ -10,7 +10,7 @@ from agendaparse.extractors.common.bullets import bullet_points
 from agendaparse.extractors.common.subheadings import may_be_subheading, without_subheadings
 from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.extractors.minutes.body.rows import with_rows_separated
-from agendaparse.grammar.decisions.clauses import split_clauses
+from agendaparse.grammar.decisions.clauses import is_first_label, split_clauses
 from agendaparse.grammar.decisions.kinds import introduces_clauses, is_lead_in, without_next_lead_in
 from agendaparse.grammar.numbers.labels import BULLET, Label
 from agendaparse.grammar.sentences import is_finished
@@ -35,7 +35,8 @@ def find_clauses(text: str, first: Block, continuation: Sequence[Block]) -> list
         continuation: The blocks that continue it.
     """
     opening = next((block for block in continuation if block.number is not None and block.label is not None), None)
-    if opening is None or not starts_list(opening):  # the first clause may be in the block of the cue
+    if opening is None or opening.number is None or not is_first_label(opening.number):
+        # The first clause may be in the block of the cue.
         inline = [
             DecisionClause(clause.label, clause.text, [first, *continuation], inline=True)
             for clause in split_clauses(text)
