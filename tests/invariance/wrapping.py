@@ -2,6 +2,7 @@
 
 import io
 import re
+from itertools import groupby
 
 from reportlab.pdfgen.canvas import Canvas
 
@@ -71,7 +72,9 @@ def facts(pack):
 
 def _values(node, path):
     if path.endswith(".paragraphs"):
-        yield path, " ".join(value for _, value in _values(node, ""))
+        for exempt, paragraphs in groupby(node, key=lambda paragraph: paragraph.get("exempt")):
+            prose = (value for name, value in _values(list(paragraphs), "") if name != ".exempt")
+            yield path, f"{' '.join(prose)} (exempt: {exempt})"
     elif isinstance(node, list):
         for entry in node:
             yield from _values(entry, path)
