@@ -36,6 +36,7 @@ def parsed(body, css=""):
     [
         f"<div>{MENU}</div><div>{AGENDA}</div>",
         MENU + AGENDA,
+        f"<div><h3>Business</h3>{links('Rates', 'Licences', 'Tenders')}</div>{AGENDA}",
         f"<table><tr><td>{MENU}</td><td>{AGENDA}</td></tr></table>",
         f"{AGENDA}<div><h3>About us</h3>{links('Accessibility', 'Site map', 'Jobs')}</div>",
         f"<div>{COOKIES}{AGENDA}</div>",
@@ -179,3 +180,30 @@ def test_a_quoted_paper_loses_its_marks(mark):
     message.set_content("See below.\n\n" + "\n".join(mark + line for line in paper.splitlines()))
     items = agendaparse.parse(message.as_bytes()).minutes[0].items
     assert [(item.number, item.title) for item in items] == [("1", "Apologies"), ("2", "Lights")]
+
+
+def harbour_page(body):
+    return parsed(f"<h1>Harbour Committee</h1>{body}")
+
+
+HELD = "<p>Tuesday 4 June 2030 at 7 pm, Town Hall</p>"
+USES_COOKIES = "<p>This site uses cookies. <a href='/cookies'>More</a></p>"
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        f"<h2>Agenda</h2>{links('Apologies', 'Minutes', 'Website')}{HELD}",
+        f"{links('Item 1 Apologies', 'Item 2 Minutes', 'Item 3 Website')}{HELD}",
+        f"{HELD}<div><h2>Agenda</h2><ul><li>Apologies</li><li>Minutes</li><li>Website</li></ul>{USES_COOKIES}</div>",
+        f"{HELD}<h2>Agenda</h2><p>1. Apologies</p><p>2. Minutes</p><div><p>3. Website</p>{USES_COOKIES}</div>",
+    ],
+)
+def test_items_are_no_menu_and_no_notice(body):
+    assert [item.title for item in harbour_page(body).agenda] == ["Apologies", "Minutes", "Website"]
+
+
+def test_links_to_councillors_above_the_date_are_no_menu():
+    members = links("Councillor Ann Ash (Chair)", "Councillor Bo Elm", "Councillor Cy Oak")
+    pack = harbour_page(f"<h2>Members</h2>{members}{HELD}<h2>Agenda</h2><ol><li>Apologies</li><li>Pier</li></ol>")
+    assert [member.person.name for member in pack.membership] == ["Ann Ash", "Bo Elm", "Cy Oak"]

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import find_council_name
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.readers.html.elements import HEADING_LEVELS, SKIPPED_TAGS
 from agendaparse.readers.html.tables import cell_text
 from agendaparse.readers.meeting_page.site import MIN_USUAL_LINKS, USUAL_LINK
@@ -21,6 +22,10 @@ MAX_NOTICE_WORDS = 250
 
 _PARTS = ("div", "section", "ul", "dialog")
 _NOT_PLAIN_TEXT = frozenset("a h2 h3 h4 h5 h6 script style button select label".split())
+_LINES = ("p", "li", *HEADING_LEVELS)
+_NUMBERED = regex.compile(r"(?:item\s)?\d", regex.IGNORECASE)
+_AGENDA = regex.compile(r"agenda(?: items)?:?", regex.IGNORECASE)  # "Business" also heads a menu
+_MEMBER = regex.compile(rf"{CLLR}\.?\s\p{{Lu}}")
 _COOKIES = regex.compile(
     r"\b(?:uses?|accept|reject|allow|essential|necessary)\b[^.]{0,30}\bcookies\b", regex.IGNORECASE
 )
@@ -64,11 +69,23 @@ def _is_menu(element: HtmlElement, *, is_above_date: bool) -> bool:
     if not _has_only_links(element) or next(element.iter("h1", "ol", "table"), None) is not None:
         return False
     links = [cell_text(link) for link in element.iter("a")]
-    if len(links) < MIN_MENU_LINKS or all(text[:1].isdecimal() for text in links):  # numbered items
+    if len(links) < MIN_MENU_LINKS or _are_items_or_members(links) or _has_agenda_heading(element):
         return False
     if not is_above_date and sum(USUAL_LINK.fullmatch(text) is not None for text in links) < MIN_USUAL_LINKS:
         return False
     return not any(map(_names_meeting, element.iter(*HEADING_LEVELS)))
+
+
+def _are_items_or_members(links: Sequence[str]) -> bool:
+    """Whether links are numbered, or mostly name councillors. A site links each to a page of its own."""
+    return all(map(_NUMBERED.match, links)) or 2 * sum(map(bool, map(_MEMBER.match, links))) > len(links)
+
+
+def _has_agenda_heading(element: HtmlElement) -> bool:
+    """Whether "Agenda" heads a list, or is a heading in an element."""
+    above = element.getprevious() if element.tag == "ul" else None
+    headings = [above] if above is not None and above.tag in HEADING_LEVELS else element.iter(*HEADING_LEVELS)
+    return any(_AGENDA.fullmatch(cell_text(heading)) for heading in headings)
 
 
 def _has_only_links(element: HtmlElement) -> bool:
@@ -99,6 +116,8 @@ def _is_notice(element: HtmlElement) -> bool:
     if is_dialog:
         return _COOKIES.search(text) is not None or (is_short and not find_dates(text))
     if not is_short or _COOKIES.search(text) is None or find_dates(text):
+        return False
+    if _has_agenda_heading(element) or any(_NUMBERED.match(cell_text(line)) for line in element.iter(*_LINES)):
         return False
     return not any(map(_is_notice, element.iterchildren(*_PARTS)))  # or else it may hold the page too
 
