@@ -349,3 +349,9 @@ def test_later_scans_are_not_read_for_members_unless_ocr_is_required(ocr_pages):
 def test_the_members_in_a_later_forward_plan_are_found_without_ocr(ocr_pages):
     members = extract_membership(pack_without_members(FORWARD_PLAN))
     assert ([member.person.name for member in members], ocr_pages) == (["Ann Ash", "Bo Elm", "Cy Oak"], [])
+
+
+def test_a_typed_agenda_may_start_with_who_meets_when_and_where():
+    heading = "Quarley Borough Council\nCabinet\nTuesday 4 June 2030 at 7pm\nTown Hall"
+    items = agendaparse.extract_agenda(text=f"{heading}\n\n1. Budget\n2. Car parks\n3. Local Plan\n")
+    assert [item.title for item in items] == ["Budget", "Car parks", "Local Plan"]

@@ -10,6 +10,7 @@ from itertools import takewhile
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_times
 from agendaparse.grammar.label_ends import DASH, LABEL_END, LABEL_MARK
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.person import name_shaped
@@ -435,7 +436,9 @@ def _is_mostly(lines: Sequence[str], test: Callable[[str], object]) -> bool:
 def _is_list_of_titles(lines: Sequence[str]) -> bool:
     """Whether lines are numbered titles, perhaps with text under them. Numbered sentences are steps or paragraphs."""
     titles = [item["title"] for item in map(_ITEM.match, lines) if item]
-    if not titles or not any(map(_ITEM.match, lines[:2])):
+    heading = list(takewhile(lambda line: _ITEM.match(line) is None, lines))
+    is_of_meeting = len(heading) <= LIST_LINES and any(map(find_times, heading))  # who meets, when and where
+    if not titles or not (len(heading) <= 1 or is_of_meeting):
         return False
     return _is_mostly(titles, lambda title: title.startswith("To ") or not title.endswith("."))
 
