@@ -127,7 +127,7 @@ def _borrow(request: Request, passage: Passage, owner: Request, answers: dict[Re
         answers[request] = Answer([passage], owner.terms | owned.explained, is_borrowed=True)
         owned.explained |= request.terms
         return True
-    if is_spare or (has_all and request.clause.recommendation != owner.clause.recommendation):
+    if is_spare:
         answers[request] = Answer([passage], is_borrowed=True)
         return True
     return False

@@ -16,6 +16,7 @@ from agendaparse.matching.verdicts.records import (
 from agendaparse.matching.verdicts.references import (
     Reference,
     mentions_recommendation,
+    names_another_body,
     recommendations_moved,
     references_in_decision,
     references_in_motion,
@@ -77,15 +78,25 @@ class ByReference:
             if motion.outcome == "lost":
                 for reference in self._moved_by(motion, motions):
                     yield reference._replace(verdict="rejected"), motion.source
-        for sentence, source in self._sentences():
-            if not self._is_in_decision(sentence):
-                for reference in references_in_narrative(sentence, item.names):
-                    if reference.verdict is not UNCLEAR or reference.labels or reference.positions:
-                        yield reference, source
+        for reference, source in self._in_sentences():
+            if reference.verdict is not UNCLEAR or reference.labels or reference.positions:
+                yield reference, source
         if not any(decision.has_cue for decision in item.decisions):  # or else that says what was carried
             for motion in motions:
                 if motion.outcome == "carried":
                     yield from ((reference, motion.source) for reference in self._moved_by(motion, motions))
+
+    def _in_sentences(self) -> Iterator[tuple[Reference, str]]:
+        """A meeting may turn down the recommendations of another body, such as scrutiny, before it decides."""
+        is_decided = any(decision.has_cue for decision in self._item.decisions)
+        has_others = False
+        for sentence, source in self._sentences():
+            if self._is_in_decision(sentence):
+                continue
+            has_others = has_others or names_another_body(sentence, self._item.names)
+            for reference in references_in_narrative(sentence, self._item.names):
+                is_doubtful = is_decided and has_others and reference.verdict != "adopted"
+                yield reference._replace(verdict=UNCLEAR) if is_doubtful else reference, source
 
     def _moved_by(self, motion: MinutedText, motions: Sequence[MinutedText]) -> list[Reference]:
         """The recommendations that a motion would adopt. "She moved the recommendation" gives one without words."""
@@ -125,10 +136,8 @@ class ByReference:
         return sorted(places)
 
     def _place_of(self, label: str) -> int | None:
-        """The place of the one clause with a label. "4b" may be the clause "b" of the paragraph 4."""
+        """The place of the one clause with a label."""
         printed = self._labels.get(label, [])
-        if not printed and any(clause.label and clause.label.isalpha() for clause in self._clauses[:1]):
-            printed = self._labels.get(label.lstrip("0123456789."), [])
         return printed[0] if len(printed) == 1 else None
 
 

@@ -77,7 +77,7 @@ class Difference:
 
     @property
     def added(self) -> Terms:
-        """The gained terms, without those that a clerk adds freely, such as "subject to call-in"."""
+        """The gained terms, without those that a clerk adds freely, such as "subject to the usual conditions"."""
         return self.gained - _HARMLESS - (words.BOILERPLATE & self.new.inside("condition"))
 
     @property
@@ -182,14 +182,18 @@ def _changes_a_figure(difference: Difference) -> bool:
     old, new = difference.old, difference.new
     lost = difference.lost - old.having(*FIGURES)
     gained = difference.gained & new.inside(None) - new.having(*FIGURES) - words.COMPARISONS - words.LIMITS
-    if not _is_minor(difference, lost, gained) or (lost | gained) & words.SCALES:
+    if not _is_minor(difference, lost, gained) or (lost | gained) & words.RESTATING:
         return False
     if difference.repeated < MIN_REPEATED * (difference.repeated + len(lost)):
         return False
+    if difference.missing & words.PERIODS and difference.extra & new.having("time") - words.PERIODS:
+        return False  # "six weeks" may be given by its dates
     for role in FIGURES:
         before, after = difference.missing & old.having(role), difference.extra & new.having(role)
         if not (before and after) or _may_be_one_figure(before, after):
             continue
+        if role == "sum" and len(after) > len(before):
+            continue  # a total may be broken down
         if all(map(_is_year, before)) and old.neighbours(before).isdisjoint(old.having("time")):
             continue  # "2030/31" for "2031/32" is a common slip, unlike another year in a date
         if not old.neighbours(before).isdisjoint(new.neighbours(after)):
@@ -203,6 +207,8 @@ def _changes_a_figure(difference: Difference) -> bool:
 def _changes_a_person(difference: Difference) -> bool:
     """The clause chooses somebody, and the decision differs only in whom: "delegated to the Chief Executive"."""
     if not (difference.lost and difference.gained) or difference.repeated < 2:
+        return False
+    if difference.lost.isdisjoint(words.STAND_INS) != difference.gained.isdisjoint(words.STAND_INS):
         return False
     return difference.lost <= _chosen(difference.old) and difference.gained <= _chosen(difference.new)
 
@@ -222,7 +228,10 @@ def _adds_a_qualifier(difference: Difference) -> bool:
         if difference.adds(rider) and gained & new.inside(rider) - words.BOILERPLATE:
             return True
     limits = gained & words.LIMITS - new.having("name")  # not "the Temporary Accommodation policy"
-    return bool(limits or gained & new.inside("contrast") & new.having(*FIGURES))
+    figures = gained & new.having(*FIGURES)
+    if not figures:
+        limits -= words.BOUNDS
+    return bool(limits or figures & new.inside("contrast"))
 
 
 def _extends_a_list(difference: Difference) -> bool:
@@ -256,10 +265,13 @@ def _omits_a_part(difference: Difference) -> bool:
     return old.lists(difference.missing - request.asides - words.FILLERS)
 
 
+def _repeats_too_little(difference: Difference) -> bool:
+    """Much of the clause is missing, so the passages may be about something else."""
+    return not difference.repeats_enough
+
+
 def _may_change_a_word(difference: Difference) -> bool:
     """A name or a word such as "before" differs, in a way that no earlier rule explains."""
-    if not difference.repeats_enough:
-        return False  # the passages may be about something else
     if difference.replaces("name") or difference.adds("contrast", "exception", "amendment"):
         return True
     extra = difference.extra - difference.request.understood - difference.new.inside("reason")
@@ -272,8 +284,6 @@ def _may_change_a_word(difference: Difference) -> bool:
 def _may_change_a_figure(difference: Difference) -> bool:
     """A figure differs in a way that no earlier rule explains. A clerk may omit one, or say which year is meant."""
     old, new = difference.old, difference.new
-    if not difference.repeats_enough:
-        return False
     omitted = difference.lost & old.having(*FIGURES)
     if difference.replaces(*FIGURES) or (omitted and difference.added):
         return True
@@ -290,7 +300,7 @@ def _is_reworded(difference: Difference) -> bool:
     old, new, repeated = difference.old, difference.new, difference.repeated
     lost = difference.lost - _HARMLESS
     gained = difference.added
-    if not difference.repeats_enough or _has_new_verb(difference):
+    if _has_new_verb(difference):
         return False
     has_synonym = not old.places(difference.missing - _HARMLESS).isdisjoint(new.places(difference.extra - _HARMLESS))
     if has_synonym and repeated < TERMS_PER_SYNONYM:
@@ -317,6 +327,7 @@ RULES: tuple[tuple[Callable[[Difference], bool], VerdictName | NoVerdict], ...] 
     (_extends_a_list, "amended"),
     (_follows_an_amendment, "amended"),
     (_omits_a_part, UNCLEAR),
+    (_repeats_too_little, NO_EVIDENCE),
     (_may_change_a_word, UNCLEAR),
     (_may_change_a_figure, UNCLEAR),
     (_is_reworded, "adopted"),

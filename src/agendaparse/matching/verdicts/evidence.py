@@ -144,6 +144,8 @@ class Evidence:
             return sentence
         if not _WITHDRAWN.search(text):
             return None
+        if not all(passage.only_notes or "withdr" in passage.text.lower() for passage in self.passages):
+            return None  # the meeting decided something, so it was an earlier report that was withdrawn
         withdrawal = next(filter(_WITHDRAWN.search, sentences_of_lines(text)), None)
         promise = next(filter(_WILL_RETURN.search, sentences_of_lines(text)), None)
         return "\n".join(dict.fromkeys((withdrawal, promise))) if withdrawal and promise else None

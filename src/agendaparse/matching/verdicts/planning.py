@@ -28,12 +28,13 @@ _OTHER_CONDITIONS = regex.compile(
         (?: (?: and | plus )\ an? | additional | extra | further | new | amended | revised | reworded | added
              | addition\ of | deletion\ of | removal\ of | omission\ of
              | (?: amendments? | changes? | variation )\ (?: to | of ) )
-        (?:\ \w+){0,3}? \ conditions? \b
+        (?: \ (?!and\b) \w+ ){0,3}? \ conditions? \b
+        (?! \ (?: as | if | where ) \ (?:\w+\ ){0,3} (?: necessary | appropriate | required ) )  # a power for officers
     | \b conditions? (?:\ \w+){0,4}? \ (?: be | being | was | were | is )
         \ (?: added | amended | varied | deleted | removed | reworded | changed | extended ) \b""",
     regex.IX,
 )
-_BY_OFFICERS = regex.compile(r"(?i)\b(?:update|addendum|supplementary|late (?:sheet|list|items?|representations))")
+_BY_OFFICERS = regex.compile(r"(?i)\b(?:update|addendum|supplementary|verbal|late (?:sheet|list|item|representation))")
 _LEADS_TO_TERMS = regex.compile(r"(?i)\b(?:conditions?|reasons?)(?:\(s\))?(?: \w+){0,3}\W*$")
 
 

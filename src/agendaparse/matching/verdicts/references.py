@@ -11,7 +11,7 @@ from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.titles import terms_of
 from agendaparse.matching.verdicts.records import NO_EVIDENCE, UNCLEAR, NoVerdict, VerdictName
-from agendaparse.matching.verdicts.vocabulary import NO_CHANGE
+from agendaparse.matching.verdicts.vocabulary import CALL_IN, NO_CHANGE
 
 MAX_CONTEXT_CHARS = 200  # on each side of the word "recommendation"
 
@@ -94,12 +94,13 @@ _VERB_OF_TOPIC = regex.compile(  # "in relation to recommendation (b), to defer 
     (?: (?P<deferred> defer | (?:\w+\ ){1,2}be\ deferred ) | (?P<rejected> take\ no\ action ) ) \b"""
 )
 _TOPIC = regex.compile(r"(?i)\b(?:in (?:relation to|respect of)|(?:with regard|as) to|regarding|on) $")
+_OWN_VERB = regex.compile(r" (?:was|were|is|are|did|had|need(?:s|ed)?)\b")  # "agreed the recommendations were weak"
 _AS_AMENDED = regex.compile(r"(?i),? \(?as (?:amended|revised|modified)\)?,?")
 _SUBJECT = regex.compile(
     rf"{_OPENING} (?: (?:\w+\ )? (?: consideration | decision ) \ (?:of|on) \  | subject\ to\ | with\ )? $"
 )
 _CHANGE = regex.compile(
-    r"""(?ix) \b (?: subject\ to (?!\ (?:the\ )?call) | provid(?:ed|ing)\ that | proviso | on\ condition
+    rf"""(?ix) \b (?! {CALL_IN} ) (?: subject\ to | provid(?:ed|ing)\ that | proviso | on\ condition
         | amended | amendments? | in\ (?:principle|part) ) \b"""
 )
 _RIDER = regex.compile(
@@ -214,9 +215,12 @@ def recommendations_moved(sentence: str) -> Iterator[Reference]:
 
 def is_about_this_meeting(sentence: str, names: str) -> bool:
     """Return whether a sentence is about neither a wish, nor another day, nor another body."""
-    if _NOT_TODAY.search(sentence):
-        return False
-    return all(terms_of(body) - {"committee"} <= terms_of(names) for body in _NAMED_BODY.findall(sentence))
+    return not (_NOT_TODAY.search(sentence) or names_another_body(sentence, names))
+
+
+def names_another_body(sentence: str, names: str) -> bool:
+    """Return whether a sentence names a body other than the council and the committee in `names`."""
+    return any(terms_of(body) - {"committee"} - terms_of(names) for body in _NAMED_BODY.findall(sentence))
 
 
 def _references(sentence: str) -> Iterator[Reference]:
@@ -261,7 +265,7 @@ def _verb_around(before: str, after: str) -> VerdictName | NoVerdict:
     is_subject = _SUBJECT.search(before) or _EXCEPTED.search(before) or after.startswith(", which w")
     verbs = (
         _VERB_AFTER.match(rest) if is_subject else None,
-        _VERB_BEFORE.search(before),
+        None if _OWN_VERB.match(after) else _VERB_BEFORE.search(before),
         _VERB_OF_TOPIC.match(rest) if _TOPIC.search(before) else None,
     )
     for verb in filter(None, verbs):

@@ -90,21 +90,26 @@ UNCHANGED: Final = r"""(?: with\ no | without (?:\ any)? ) \ (?:further\ )?
     (?: amendment | change | modification | alteration ) s? \b"""
 """A verbose pattern for the words that deny any change to what is agreed."""
 NO_CHANGE: Final = regex.compile(UNCHANGED, regex.IX)
+CALL_IN: Final = r"""subject\ to\ (?: (?!and\b) [\w-]+ \  ){0,9} call[-\ ]?in \b
+    (?: \ (?: period | process | procedure | provision | arrangement ) s? \b )?"""
+"""A verbose pattern for the wait that follows any executive decision, and is no condition of the meeting's."""
 CHANGES: Final = _stems("amendment change modification alteration")
-SCALES: Final = _stems("hundred thousand")
-"""Words of a number that is not read as a whole."""
+RESTATING: Final = _stems("hundred thousand total plus")
+"""Words with which another figure may be the same amount: "two thousand", "a total of £400", "inflation plus 1%"."""
 PERIODS: Final = _stems("day week fortnight month quarter year")
 TIMES: Final = PERIODS | _stems(
     "monday tuesday wednesday thursday friday saturday sunday weekday weekend spring summer autumn winter"
 )
-LIMITS: Final = _stems("only trial pilot experimental temporary initial maximum limit cap restrict principle phase")
+BOUNDS: Final = _stems("initial maximum limit cap")
+"""Words that may just describe a figure that was recommended: "a maximum of £500" for "up to £500"."""
+LIMITS: Final = BOUNDS | _stems("only trial pilot experimental temporary restrict principle phase")
 """Words that narrow what is agreed."""
 COMPARISONS: Final = _stems("reduce increase revise lesser higher shorter longer period between during")
 """Words that come with a changed figure."""
 _ENDING = _stems(
     "close end cease stop withdraw remove demolish sell abolish terminate revoke discontinue cancel fell scrap"
 )
-_PUTTING_OFF = _stems("consult explore investigate review examine revisit feasibility pause delay suspend")
+_PUTTING_OFF = _stems("consult explore investigate review examine revisit feasibility minded pause delay suspend")
 _DEGREES = _stems("before until some more less over minimum permanent free without off half part least")
 CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
 """Words that change a decision, however long it is."""
@@ -117,8 +122,10 @@ FILLERS: Final = _stems("officer formal revise update new final current latest r
 CHOOSING_VERBS: Final = _stems("delegate appoint nominate elect award consult")
 """Verbs whose object is a person or a firm."""
 POSTS: Final = _stems("director head officer manager chief executive leader holder lead chair mayor clerk solicitor")
+STAND_INS: Final = _stems("monitoring proper portfolio bidder supplier tenderer contractor provider")
+"""Words of a role or a code name, whose holder the minutes may name: "the Monitoring Officer", "Supplier B"."""
 BOILERPLATE: Final = _stems("call period expiry condition usual")
-"""A rider with only these words changes nothing: "subject to call-in"."""
+"""A rider with only these words changes nothing: "subject to the usual conditions"."""
 
 _RAISING = _stems("increase")
 _LOWERING = _stems("reduce cut")

@@ -13,6 +13,7 @@ from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import ONES, TENS
 from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts.vocabulary import (
+    CALL_IN,
     CONTENT,
     MONTH_OF_WORD,
     NUMBER_OF_WORD,
@@ -40,7 +41,7 @@ _PHRASE = re.compile(  # `re` is three times as fast as `regex` here
         | (?: rather\ than | instead\ of ) \ (?: [^,;] | ,(?=\d) ){{1,80}} | no (?= \ decision\ be\ (?: taken | made ) )
         | (?! approved | agreed | noted | refused | rejected | deferred ) [a-z]{{3,20}}ed
           (?= \ (?: in | at )\ (?: section | para | appendix | table | th(?:e|is)\ report ) )  # "costed in table 2"
-        | {UNCHANGED}
+        | {UNCHANGED} | (?: not\ (?:be\ )? )? {CALL_IN}
         | with\ immediate\ effect | on\ behalf\ of | for\ the\ purposes?\ of
         | (?: plus | \+ )\ vat | as\ soon\ as\ (?: possible | practicable )
         | (?: but\ )? not\ limited\ to | (?: no | not )\ (?: later | more )\ than | not\ (?: to\ )? exceed\w*
