@@ -134,6 +134,42 @@ def test_a_reprinted_report_keeps_the_verdicts_of_its_own_meeting(tmp_path, late
     assert sorted((f"{date:%m-%d}", verdict) for date, verdict in found) == expected
 
 
+@pytest.mark.parametrize(
+    ("minuted", "has_own_copy", "expected"),
+    [
+        ("Pier Lease", False, [("06-04", "adopted"), ("07-02", None)]),
+        ("Pier Lease", True, [("06-04", "adopted"), ("07-02", None)]),
+        ("Lido Hours", False, [("07-02", None)]),
+    ],
+)
+@pytest.mark.parametrize("name", ["Appendix 1 - Cabinet report", "Cabinet report"])
+def test_a_report_behind_a_call_in_keeps_the_verdicts_of_its_own_meeting(
+    tmp_path, name, minuted, has_own_copy, expected
+):
+    title = "Call-in of the Pier Lease"
+    papers = {
+        "cabinet/minutes.md": minutes((minuted, "RESOLVED that the pier be let.")),
+        "july/page.html": saved_page(("Apologies", ""), (title, ""), date="Tuesday, 2nd July, 2030"),
+        "july/call-in.md": report(title, date="2 July 2030"),
+        f"july/{name}.md": asking("Pier Lease", "That the pier be let.", text="## 2. Background\n\nIt is empty."),
+    }
+    if has_own_copy:
+        papers["june/paper-7.md"] = asking("Pier Lease", "That the pier be let.")
+    found = outcomes(tmp_path, papers, "meeting_date", "verdict")
+    assert sorted((f"{date:%m-%d}", verdict) for date, verdict in found) == expected
+
+
+def test_a_draft_for_a_later_meeting_is_not_what_that_meeting_was_recommended(tmp_path):
+    title, date = "Pier Lease", "2 July 2030"
+    papers = {
+        "june/page.html": saved_page(("Apologies", ""), (title, "")),
+        "june/report.md": asking(title, "That the pier be let."),
+        "june/Appendix 1 - Draft report.md": report(title, date=date),
+        "july/minutes.md": minutes((title, "RESOLVED that the Cabinet support the scheme."), date=date),
+    }
+    assert [f"{date:%m-%d}" for date, _ in outcomes(tmp_path, papers, "meeting_date", "verdict")] == ["06-04"]
+
+
 def test_a_long_quotation_is_cut_around_the_changed_words():
     filler = "the terms that the surveyor has advised, " * 10
     clause = ClauseVerdict(

@@ -9,16 +9,18 @@ from agendaparse.archive.query.views.clauses import clause_kinds
 from agendaparse.archive.query.views.outcomes import Outcomes, is_body_of
 from agendaparse.grammar.decisions.kinds import is_formula
 from agendaparse.grammar.reports.restatements import Printing, printed_again
+from agendaparse.matching.titles import terms_of
 from agendaparse.matching.verdicts.judge import judge
 from agendaparse.matching.verdicts.passages import opening_of
 from agendaparse.matching.verdicts.planning import is_one_recommendation
 from agendaparse.matching.verdicts.records import AskedClause, DecidedClause, MinutedItem, MinutedText
 
 _CITED: Final = ("id", "item_id", "pack", "page", "page_file")
+_MEETING: Final = ("committee", "meeting_date", "meeting", "meeting_key")
 
 
 def recommendation_outcomes(tables: Readers) -> Iterator[Row]:
-    """Yield each clause once, except those of background papers: appendices and reports to others."""
+    """Yield each clause once, under the item that it was recommended to, and not where it is only background."""
     yield from judged_clauses(tables, tables["files"].rows(*FILE_COLUMNS, "appendix"))
 
 
@@ -32,7 +34,7 @@ def judged_clauses(tables: Readers, files: Sequence[Row]) -> list[Row]:
     reports = by_id(tables["reports"], "title", "council", "committee", "meeting_date", "written_for", "report_date")
     minutes = _Minutes(tables, outcomes, files)
     rows = []
-    recommendations = _printed_once(_recommendations(tables, reports, files), minutes)
+    recommendations = _printed_once(_recommendations(tables, reports, files, outcomes), minutes)
     paragraphs = {_start(row, row["text"]) for row in recommendations if not row["clauses"] and not row["lead_in"]}
     for row in recommendations:
         item = outcomes.items.get(row["item_id"])
@@ -53,16 +55,42 @@ def judged_clauses(tables: Readers, files: Sequence[Row]) -> list[Row]:
     return rows
 
 
-def _recommendations(tables: Readers, reports: dict[str, Row], files: Sequence[Row]) -> list[Row]:
+def _recommendations(tables: Readers, reports: dict[str, Row], files: Sequence[Row], outcomes: Outcomes) -> list[Row]:
     appendices = {row["pack"] for row in files if row["appendix"]}
     reprints = {key for key, report in reports.items() if _is_reprint(report)}
-    rows = tables["recommendations"].rows()
-    rows = [row for row in rows if row["pack"] not in appendices or row["report"] not in reprints]
+    printed = tables["recommendations"].rows()
+    rows = [row for row in printed if row["pack"] not in appendices or row["report"] not in reprints]
     main = {
         row["id"]: row["item_id"] for row in rows if row["pack"] not in appendices and row["report"] not in reprints
     }
     with_main = set(main.values()) - {None}
-    return [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
+    rows = [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
+    kept = {row["id"] for row in rows}
+    background = [row for row in printed if row["report"] in reprints and row["id"] not in kept]
+    with_report = {row["item_id"] for row in rows}
+    vacant = [item for key, item in outcomes.items.items() if key not in with_report]
+    return [*rows, *_at_own_meetings(background, reports, vacant)]
+
+
+def _at_own_meetings(reprinted: Sequence[Row], reports: dict[str, Row], items: Sequence[Row]) -> Iterator[Row]:
+    """The recommendations of reprints, each under the one of some items that its report was written for.
+
+    The appendix of a call-in may be an archive's only copy of the Cabinet's report.
+    """
+    on_date = grouped(items, "meeting_date")
+    for key, rows in grouped(reprinted, "report").items():
+        report = reports[key]
+        written, reprinted_on = report["report_date"], report["meeting_date"]
+        if not (written and reprinted_on and written < reprinted_on):
+            continue  # one for a later meeting is a draft
+        title = terms_of(report["title"])
+        of_council = (item for item in on_date[written] if item["council"] == report["council"])
+        own = [
+            item for item in of_council if title <= terms_of(item["title"]) and is_body_of(report["written_for"], item)
+        ]
+        if title and len(own) == 1:
+            meeting = {column: own[0][column] for column in _MEETING}
+            yield from (row | meeting | {"item_id": own[0]["id"]} for row in rows)
 
 
 def _printed_once(rows: Sequence[Row], minutes: _Minutes) -> list[Row]:
