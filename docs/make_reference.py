@@ -96,7 +96,7 @@ def member_rows(model: type) -> Iterator[tuple[str, str, str]]:
             yield f"`{name}`", "property", summary(member)
         elif inspect.isfunction(member):
             parameters = list(inspect.signature(member).parameters)[1:]
-            yield f"`{name}({', '.join(parameters)})`", "method", summary(member)
+            yield f"`{name}({', '.join(parameters)})`", "", summary(member)
 
 
 def fields(*names: str) -> str:
@@ -106,7 +106,8 @@ def fields(*names: str) -> str:
         parts.append("Records also have [`where`](parse.md#see-where-a-record-is-from), their place in the source.")
     for name in names:
         model = getattr(agendaparse, name)
-        parts += [f"### {name}", summary(model), table(("name", "type", "meaning"), member_rows(model))]
+        rows = [(f"{member} ({kind})" if kind else member, meaning) for member, kind, meaning in member_rows(model)]
+        parts += [f"### {name}", summary(model), table(("name", "meaning"), rows)]
     return "\n\n".join(parts)
 
 

@@ -395,9 +395,8 @@ def main() -> None:
     report(f"{summary}\n{commands}", DOC, "bench", write=options.write)
     if not options.words:
         with tempfile.TemporaryDirectory() as folder:
-            report(view_table(measure_views(Path(folder, "archive"))), DOC, "views", write=options.write)
-    report(stages, DOC, "stages", write=options.write)
-    report(ratio_table(trees), DOC, "ratios", write=options.write)
+            print(view_table(measure_views(Path(folder, "archive"))))
+    print(stages, ratio_table(trees), sep="\n")
 
 
 if __name__ == "__main__":

@@ -49,4 +49,4 @@ def test_the_description_names_every_column():
     for table in TABLES.values():
         part = text.split(f"## `{table.name}`\n")[1].split("\n## ")[0]
         for column in table.names:
-            assert f"| `{column}` |" in shared + part
+            assert f"| `{column}` " in shared + part
