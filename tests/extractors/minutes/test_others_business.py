@@ -136,3 +136,19 @@ def test_a_guest_who_seconds_a_motion_stays_a_guest():
     present = "Parish Councillors Ann Ash, Bo Elm, Cy Yew, Di Oak; District Councillors Ed Box and Flo Lime; Ivor Fern (School Governor)"
     text = "It was proposed by Bo Elm and seconded by Ivor Fern that the minutes were a true record. All in favour."
     assert minutes_with(text, present).attendance[-1].status == "also_present"
+
+
+@pytest.mark.parametrize(
+    ("line", "ayes"),
+    [
+        ("The Cabinet voted in favour of appointing the following members:", []),
+        ("Members were asked to vote for the following representatives:", []),
+        ("It was carried with 2 votes in favour and the working group will be:", []),
+        ("It was put to the vote, and those in favour were the following:", ["Ann Ash", "Bo Elm"]),
+        ("On a vote, those in favour of the motion that the pier be let were:", ["Ann Ash", "Bo Elm"]),
+    ],
+)
+def test_those_who_are_chosen_are_not_the_voters(line, ayes):
+    motion = "Cllr Ash moved, seconded by Cllr Elm, that the pier be let."
+    item = minutes_with(f"{motion}\n\n{line}\n\nCllr Ann Ash\nCllr Bo Elm").items[1]
+    assert [person.name for put in item.motions if put.vote for person in put.vote.ayes.people] == ayes

@@ -155,6 +155,12 @@ _NOT_VOTING = regex.compile(  # members who speak, or who support the request fo
     r"\b(?: speak | spoke | support\w*\s(?:of\s)?(?:an?|the)\s(?:request|call|recorded|named) | vote\swas\ssupported )",
     regex.IX,
 )
+_NAMES_THE_CHOSEN = regex.compile(  # after the side: the list is of those voted for, and not of the voters
+    r"""  (?<!\b(?:were|was|are|by|being|from|namely):?\s) \bthe\sfollowing\b       # "of appointing the following"
+        | \b(?:be|comprises?|consists?)\b (?!.*\b(?:were|was|namely)\b)             # "and the panel will be"
+    """,
+    regex.IX,
+)
 _COUNT_OF_VOTERS = regex.compile(  # "with 11 Members", "the following four councillors"
     rf"(?!a\b)(?P<count>{NUMBER})\s(?:members?|{ANY_CLLR}|votes?|voting|voted|abst\w+|against|in\sfavou?r)\b", regex.I
 )
@@ -255,8 +261,9 @@ def find_introduced_side(text: str) -> SideText | None:
     if not _ANNOUNCES_LIST.match(text) or not contains_any(text.lower(), ("vot", "abst", "division", "roll call")):
         return None
     sentence = last_sentence(text)
-    sides = {side for match in _SIDE_IN_SENTENCE.finditer(sentence) for side in SIDES if match[side]}
-    if len(sides) != 1 or _NOT_VOTING.search(sentence):
+    mentions = list(_SIDE_IN_SENTENCE.finditer(sentence))
+    sides = {side for match in mentions for side in SIDES if match[side]}
+    if len(sides) != 1 or _NOT_VOTING.search(sentence) or _NAMES_THE_CHOSEN.search(sentence, mentions[-1].end()):
         return None
     counts = [parse_number(match["count"]) for match in _COUNT_OF_VOTERS.finditer(sentence)]
     return SideText(sides.pop(), counts[0] if len(counts) == 1 else None, reference=reference_in(sentence))
