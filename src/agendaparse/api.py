@@ -199,7 +199,7 @@ class FileParser:
         progress = ParseProgress(self.progress, len(files))
         with working_until(Deadline.after(self.timeout)), using_profile(profile), reader_of(model, answers) as reader:
             packs = [parser._parse_file(file, reader, progress, is_merged=is_list) for file in self._open_each(files)]
-            pack = only_parts(_merged(packs) if is_list else packs[0], self.parts)
+            pack = only_parts(self._with_unused_corrections(_merged(packs) if is_list else packs[0]), self.parts)
             checkpoint()
         progress.finish()
         return pack
@@ -244,9 +244,18 @@ class FileParser:
                 del layout  # or the collector would scan all of its objects as soon as it resumes
         if self.corrections is None:
             return pack
-        from agendaparse.corrections import with_corrections
+        from agendaparse.corrections import load_corrections, with_corrections
 
-        return with_corrections(pack, self.corrections)
+        by_hash = self.corrections if isinstance(self.corrections, Mapping) else load_corrections(self.corrections)
+        return with_corrections(pack, by_hash)
+
+    def _with_unused_corrections(self, pack: AgendaPack) -> AgendaPack:
+        """Warn if a file of corrections is for none of the files. It need not be for each of them."""
+        if self.corrections is None or isinstance(self.corrections, Mapping):
+            return pack
+        from agendaparse.corrections.apply import with_unused_file_noted
+
+        return with_unused_file_noted(pack, self.corrections)
 
     def _parse_front(
         self, pdf: Source, table_reader: TableReader | None, progress: Progress | None, *, is_merged: bool

@@ -29,7 +29,7 @@ from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
 from agendaparse.matching.derived import History, with_derived_values
 from agendaparse.matching.exempt import with_exempt_flags, with_renewed_flags
-from agendaparse.models import AgendaPack, Correction, Diagnostic
+from agendaparse.models import AgendaPack, Correction, Diagnostic, Source
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
 from agendaparse.pipeline.checks.quality import reassessed
 from agendaparse.runtime.arguments import checks_types
@@ -71,7 +71,29 @@ def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[s
     saved = by_hash.get(pack.source.sha256)
     if saved is not None:
         return correct(pack, saved.changes)
-    if isinstance(given, Mapping) or Path(expand_home(given)).is_dir():
+    if isinstance(given, Mapping):
+        return pack
+    return _with_other_paper_noted(pack, given, by_hash)
+
+
+def with_unused_file_noted(pack: AgendaPack, given: str | os.PathLike[str]) -> AgendaPack:
+    """Warn, as `with_corrections` does, if a file of corrections is for none of the files of a pack."""
+    by_hash = load_corrections(given)
+    if _has_corrections(pack.source, by_hash):
+        return pack
+    return _with_other_paper_noted(pack, given, by_hash)
+
+
+def _has_corrections(source: Source, by_hash: Mapping[str, Corrections]) -> bool:
+    """One of the files of a merged pack may be an e-mail, which has files of its own."""
+    return source.sha256 in by_hash or any(_has_corrections(file, by_hash) for file in source.files)
+
+
+def _with_other_paper_noted(
+    pack: AgendaPack, given: str | os.PathLike[str], by_hash: Mapping[str, Corrections]
+) -> AgendaPack:
+    """A folder need not have corrections for every paper."""
+    if Path(expand_home(given)).is_dir():
         return pack
     names = ", ".join(repr(corrections.name or corrections.sha256[:12]) for corrections in by_hash.values())
     paper = repr(pack.source.name) if pack.source.name else "this paper"
