@@ -20,7 +20,7 @@ SOURCE = {"sha256": "0" * 64, "name": "pack.pdf"}
 MEETING = {"council": "Elmbury Borough Council", "committee": "Cabinet", "date": "2031-03-11"}
 ROUTINE = [f"Opening formality {letter} of the kind that every meeting has" for letter in "ABCDEFGH"]
 MEND = "That the pier be mended."
-PROMPTS = re.compile(r"\w\(\)|\w_\w+\(|agendaparse |archive\.\w|pack\.(?!pdf)\w")
+PROMPTS = re.compile(r"\[\d+]|\w\(\)|\w_\w+\(|agendaparse |archive\.\w|pack\.(?!pdf)\w")
 
 
 def at(page, label=None):
@@ -95,10 +95,22 @@ def test_a_warning_in_a_text_is_placed_by_its_line():
         {"minutes": [{"items": [{"title": "Staff", "exempt": True}]}]},
     ],
 )
-def test_no_warning_of_a_pack_with_exempt_text_is_at_an_item(private):
+def test_a_warning_of_a_pack_with_exempt_text_is_at_its_item_without_its_words(private):
     pack = pack_of(diagnostics=WARNINGS, **private)
-    assert pack.papers_for(9).warnings == ()
-    assert "The author" not in pack.papers_for(9).to_html()
+    assert "The author" not in pack.papers_for(9).warnings[0].message
+    for result in (pack, pack.papers_for(9)):
+        text = text_of(body_of(result))
+        assert text.count("Part of this paper may have been misread. See pack.pdf, PDF p. 10.") == 1
+        assert not any(words in text for words in ("The author", "A map"))
+        assert MEND in text_of(body_of(result).find_class("warnings")[-1].getparent())
+
+
+def test_a_page_has_no_warning_about_an_exempt_paper():
+    closed = {"kind": "appendix", "exempt": True, "agenda_item": "9", "first_page": 11, "last_page": 11}
+    found = [warning("field-missing", "The author was not found.", 11)]
+    pack = pack_of(diagnostics=found, sections=[*pack_of().sections, closed])
+    assert [body_of(result).find_class("warnings") for result in (pack, pack.papers_for(9))] == [[], []]
+    assert "may have been misread" in in_sight(pack)
 
 
 def test_a_page_without_its_warnings_still_says_that_there_are_some():
@@ -122,6 +134,17 @@ def test_only_a_programmer_gets_codes_and_calls():
         assert ([code for code in CATALOGUE if code in text], PROMPTS.findall(text)) == ([], [])
     assert "Two are counted, one is named." in in_sight(pack.minutes[0])
     assert "20 more rows not shown." in in_sight(pack.rag_tables[0])
+
+
+def test_only_a_programmer_gets_the_indexes_of_hits_and_people(tmp_path):
+    present = "Present: Councillors Ann Ash (Chair) and Bo Ash"
+    text = f"# Cabinet\n\nMinutes of the meeting held on 4 June 2030\n\n{present}\n\n## 1. Pier\n\nRESOLVED {MEND}"
+    archive = archive_of(tmp_path, {"/a/minutes.md": text})
+    found = archive.search("mended")
+    for result in (found, found[:1], found.by_item, archive.search("mendded"), archive.person("Ash")):
+        assert "[0]" in str(result)
+        assert "[0]" in result._repr_html_()
+        assert PROMPTS.findall(text_of(body_of(result))) == []
 
 
 def test_routine_items_in_a_row_take_one_paragraph():

@@ -15,6 +15,7 @@ from agendaparse.matching.attachments import PlacedReport
 from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.matching.exempt.flags import is_same, with_values
 from agendaparse.matching.meeting_papers import FiledRecords, ListedItem, MeetingPapers
+from agendaparse.matching.section_warnings import cited_sections, without_words
 from agendaparse.models import (
     AgendaItem,
     AgendaPack,
@@ -148,7 +149,7 @@ def _section(section: Section) -> Section:
 
 @public.register
 def _pack(pack: AgendaPack) -> AgendaPack:
-    """If anything is left out, so are the diagnostics, which may quote it."""
+    """If anything is left out, so are the diagnostics, which may quote it. Only the places of warnings stay."""
     pack = with_exempt_flags(pack)  # for one that the caller has built or edited
     names = ("agenda", "minutes", "reports", "rag_tables", "work_plans", "sections")
     kept = {name: all_public(getattr(pack, name)) for name in names}
@@ -157,7 +158,8 @@ def _pack(pack: AgendaPack) -> AgendaPack:
     own = (section for section in pack.sections if file_of(section) in (None, pack.source.name))
     is_file_exempt = all(section.exempt or section.kind == "blank" for section in own)
     source = pack.source.model_copy(update={"name": None}) if is_file_exempt else pack.source
-    return pack.model_copy(update={**kept, "source": source, "diagnostics": ()})
+    warnings = tuple(without_words(warning, section) for warning, section in cited_sections(pack))
+    return pack.model_copy(update={**kept, "source": source, "diagnostics": warnings})
 
 
 @public.register

@@ -17,10 +17,10 @@ def warnings_of_pack(pack: AgendaPack, items: Sequence[ItemPapers]) -> DisplayPa
             return DisplayPart("", [Line("Some of these papers may have been misread.", "flagged")], audience="reader")
         return None
     flagged = [papers for papers in items if papers.warnings]
-    placed = {id(warning) for papers in flagged for warning in papers.warnings}
+    placed = {warning for papers in flagged for warning in papers.warnings}
     names = ", ".join(papers.item.number or f"“{papers.item.title}”" for papers in flagged)
     pointer = Line(f"See {plural('item', len(flagged))} {names}.", "faint") if flagged else None
-    others = _lines([warning for warning in warnings if id(warning) not in placed])
+    others = _lines([warning for warning in warnings if warning not in placed])
     return _fold(len(warnings), "these papers", [*others, pointer])
 
 

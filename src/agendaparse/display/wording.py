@@ -84,6 +84,11 @@ def council_and_meeting_of(record: object) -> str:
     return joined((origin_of(record).council, meeting_of(record)))
 
 
+def index_line(index: int, of: str = "") -> Line:
+    """How a programmer takes an entry from a list: "[0]", or "near[0]"."""
+    return Line(f"{of}[{index}]", for_readers="")
+
+
 def source_line(record: Record) -> Line:
     """The name of the file that a record is from, if that is known."""
     return Line(file_name(record) or "", "faint")

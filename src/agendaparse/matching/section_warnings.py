@@ -4,27 +4,30 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.models import AgendaPack, Diagnostic, Section, Where
 from agendaparse.models.common import line_span
+from agendaparse.models.context.parents import origin_of, set_origin
 from agendaparse.models.navigation import file_of, section_at
 from agendaparse.models.seriousness import warnings_in
+
+_IN_GENERAL = "Part of this paper may have been misread."
 
 
 def cited_sections(pack: AgendaPack) -> Iterator[tuple[Diagnostic, Section]]:
     """Each warning that cites a section, with that section.
 
-    A pack with exempt text gives none. A warning about one paper may quote the next, and an item is sent without its
-    pack.
+    A warning about one paper may quote the next, and an item is sent without its pack. So a pack with exempt text gives
+    only the warnings of its open sections, without their own words.
     """
-    warnings = warnings_in(pack.diagnostics)
-    if not warnings or _has_exempt_text(pack):
-        return
-    for warning in warnings:
-        if warning.where and (section := _section_at(pack.sections, warning.where[0])):
-            yield warning, section
+    for warning in warnings_in(pack.diagnostics):
+        section = _section_at(pack.sections, warning.where[0]) if warning.where else None
+        if section is None or section.exempt:
+            continue
+        yield without_words(warning, section) if origin_of(warning).is_exempt else warning, section
 
 
-def _has_exempt_text(pack: AgendaPack) -> bool:
-    minutes = (item for minutes in pack.minutes for item in minutes.items)
-    return any(section.exempt for section in pack.sections) or any(item.has_exempt_text for item in minutes)
+def without_words(warning: Diagnostic, section: Section) -> Diagnostic:
+    """A warning that has only its place in an open section, and so is as public as that section."""
+    general = Diagnostic(code=warning.code, severity=warning.severity, message=_IN_GENERAL, where=warning.where[:1])
+    return set_origin(general, origin_of(section))
 
 
 def _section_at(sections: Sequence[Section], where: Where) -> Section | None:

@@ -88,7 +88,7 @@ class ItemPapers(MarkdownMixin, Result):
         verdicts: In an archive, its recommended clauses, if the minutes show what became of any.
         added_clauses: In an archive, the clauses that an amendment added to those. They have no verdict.
         minuted: In an archive, its minutes at this meeting, with their decisions.
-        warnings: The warnings that cite its sections. A pack with exempt text gives none, because they may quote it.
+        warnings: The warnings that cite its sections. If its pack has exempt text, their messages quote nothing.
     """
 
     item: AgendaItem

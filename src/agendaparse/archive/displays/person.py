@@ -40,6 +40,7 @@ from agendaparse.display.wording import (
     citation_line,
     counted,
     date_range,
+    index_line,
     joined,
     page_name,
     review_line,
@@ -68,7 +69,7 @@ def people_view(people: Sequence[ArchivedPerson]) -> DisplayPart:
     if len(people) == 1:
         return person_view(people[0])
     rows = [
-        (f"[{index}]", person.name, person.council, ", ".join(_bodies(person)), str(len(person.meetings)),
+        (index_line(index), person.name, person.council, ", ".join(_bodies(person)), str(len(person.meetings)),
          short_date(person.first), short_date(person.last), str(person.attendance or ""))
         for index, person in enumerate(people)
     ]  # fmt: skip

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from agendaparse.display.view import MAX_ROWS, Cell, Content, DisplayPart, DisplayTable, Line
-from agendaparse.display.wording import body_name, citation_line, joined, short_date, without_pipes
+from agendaparse.display.wording import body_name, citation_line, index_line, joined, short_date, without_pipes
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults
@@ -21,21 +21,21 @@ def results_view(found: SearchResults) -> DisplayPart:
     if found.suggestion:
         body.append(Line(f"Did you mean: {found.suggestion}"))
     if found.near:
-        rows = [(f"near[{index}]", _lines(hit)) for index, hit in enumerate(found.near)]
+        rows = [(index_line(index, "near"), _lines(hit)) for index, hit in enumerate(found.near)]
         body.append(DisplayPart("Near matches", [DisplayTable((), rows)]))
     return DisplayPart("", body)
 
 
 def hits_view(hits: Sequence[Hit]) -> DisplayPart:
     """Hits in the order given, each with its index."""
-    rows = [(f"[{index}]", _lines(hit)) for index, hit in enumerate(hits[:MAX_ROWS])]
+    rows = [(index_line(index), _lines(hit)) for index, hit in enumerate(hits[:MAX_ROWS])]
     return DisplayPart("", [DisplayTable((), rows, total=len(hits))])
 
 
 def items_view(items: Sequence[ItemHits]) -> DisplayPart:
     """The best hit of each item, with the item's index and its number of matches."""
     rows = [
-        (f"[{index}]", [*_lines(hits[0]), Line(f"Matches in this item: {len(hits) + more:,}", "faint")])
+        (index_line(index), [*_lines(hits[0]), Line(f"Matches in this item: {len(hits) + more:,}", "faint")])
         for index, (hits, more) in enumerate(items[:MAX_ROWS])
     ]
     return DisplayPart("", [DisplayTable((), rows, total=len(items))])
@@ -50,7 +50,7 @@ def hit_view(hit: Hit) -> DisplayPart:
 
 def _by_item(found: SearchResults) -> DisplayTable:
     """Hits grouped by item. Each has its index in the list, and only the first of an item names the meeting."""
-    indexes = {id(hit): f"[{index}]" for index, hit in enumerate(found)}
+    indexes = {id(hit): index_line(index) for index, hit in enumerate(found)}
     listed = [(hit, item) for item in found.by_item for hit in item.hits if id(hit) in indexes]  # not those removed
     rows: list[Sequence[Cell]] = []
     for hit, (hits, more) in listed[:MAX_ROWS]:
