@@ -33,6 +33,8 @@ def kept_as_furniture(words, y, shapes, others=(), count=4):
         pytest.param(795, grid(780, 802), id="a foot in two cells"),
         pytest.param(795, [*shading(780), *BORDER], id="inside the border of a page"),
         pytest.param(55, shading(40), id="a shaded head"),
+        pytest.param(795, shading(765, 77), id="a foot that runs off the page"),
+        pytest.param(55, shading(0, 70), id="a head that runs off the page"),
     ],
 )
 def test_a_line_that_repeats_in_a_box_of_its_own_is_furniture(y, shapes):
@@ -45,6 +47,16 @@ def test_the_last_row_of_a_table_is_no_foot():
 
 def test_a_box_on_two_pages_is_no_foot():
     assert not kept_as_furniture(["Assessment made", "Yes"], 795, grid(780, 802), count=2)
+
+
+@pytest.mark.parametrize("words", [["Harbour Budget", "Page {}"], ["Harbour Budget Book | {}"]])
+def test_a_box_with_the_page_number_is_a_foot_on_two_pages(words):
+    def runs(number):
+        foot = [run(text.format(number), x=72 + 400 * at, y=795, size=9) for at, text in enumerate(words)]
+        return [*foot, *wrapped(f"Page text {number * 7919}. {BODY}", y=200, width=430)]
+
+    pages = layout_pages(*(page(runs(number), number=number, shapes=shading(780)) for number in (1, 2)))
+    assert words[0].format(2) in [furniture.text for furniture in pages[1].furniture]
 
 
 def test_the_shaded_header_of_a_table_is_no_head():

@@ -26,7 +26,9 @@ def _is_in_banner(strip: MarginStrip, page: Page) -> bool:
     At the top, so is the shaded header of a table without rules. But that has several columns, or rows close below.
     """
     band = _drawn_band(strip.box, page)
-    if band.height > MAX_HEIGHT_PT:
+    top = strip.box.top if band.top <= MAX_JOINT_PT else band.top  # shading may run off the edge of the page
+    bottom = strip.box.bottom if band.bottom >= page.height - MAX_JOINT_PT else band.bottom
+    if bottom - top > MAX_HEIGHT_PT:
         return False
     if not strip.at_top:
         return True

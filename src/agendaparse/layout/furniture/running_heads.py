@@ -86,7 +86,7 @@ def running_heads(
         repeats_on = _pages_with_head(copies, title_blocks, papers, sizes)
         if repeats_on and _are_body_text(copies, by_number, prose, wording):
             repeats_on = set()
-        is_banner = len(repeats_on) >= MIN_BANNER_PAGES and are_in_banners(copies, by_number)
+        is_banner = _may_be_banner(copies, repeats_on, found) and are_in_banners(copies, by_number)
         for strip in copies:
             is_candidate = (strip.page in repeats_on or strip.on_tagged_page) and id(strip) not in title_rows
             if not is_candidate or _PART_OF_TEXT.search(strip.text):
@@ -99,6 +99,21 @@ def running_heads(
                 repeated.add(id(strip))
     repeated -= _table_headers([strip for strip in upright if strip.at_top and id(strip) in repeated], wording)
     yield from _outermost([strip for strip in upright if not strip.on_tagged_page], repeated)
+
+
+def _may_be_banner(
+    copies: Sequence[MarginStrip], repeats_on: set[int], found: Mapping[int, Sequence[Furniture]]
+) -> bool:
+    """Whether words in a box repeat often enough. Twice is enough if they hold the page's number, or are beside it."""
+    if len(repeats_on) >= MIN_BANNER_PAGES:
+        return True
+    if not repeats_on:
+        return False
+    has_own_number = not copies[0].at_top and copies[0].text != copies[-1].text
+    return has_own_number or all(
+        any(number.value and number.box.overlap_y(strip.box) > 0 for number in found.get(strip.page, ()))
+        for strip in copies
+    )
 
 
 def _table_headers(strips: Sequence[MarginStrip], wording: Wording) -> set[int]:
