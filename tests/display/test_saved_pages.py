@@ -175,6 +175,7 @@ def test_a_paper_is_cited_by_the_page_that_a_viewer_shows_too():
         ([("Financial summary", "Capital Cost £90,000"), ("Finance Advice", "Fees are £20.")], "Capital Cost £90,000"),
         ([("Financial", "A grant pays for it. No more money is needed.")], "No more money is needed."),
         ([("Financial", "It is funded."), ("Resources", "It costs £20.")], "[Resources] It costs £20."),
+        ([("Section 151 Officer's Comments", "It costs £400.")], "It costs £400."),
         ([("Human Resources", "Nobody is hired."), ("Financial", "")], "No financial implications were read."),
     ],
 )

@@ -9,7 +9,7 @@ from agendaparse.models import Implication, Report
 
 MAX_COST_CHARS = 600  # of the sentence on the cost; a longer one is usually a table
 MAX_OPENING_CHARS = 400  # of implications without a sum
-_FINANCE = ("financ", "resource", "ariannol")  # in the heading of an implication
+_FINANCE = ("financ", "resource", "ariannol", "151", "treasurer")  # in the heading of an implication
 
 
 def cost(report: Report) -> Outline | Line | None:
