@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.extractors.reports.build import report
+from tests.extractors.reports.build import items, report, report_of
+from tests.layout.build import layout_pages, page, run
 
 HEAD = "Report to: Cabinet\nDate: 4 June 2030\nTitle: Harbour Budget\n# Background\nThe channel has silted up.\n"
 LEAD_IN = "The Cabinet is asked to put the following to Council:"
@@ -39,6 +40,7 @@ def test_recommendations_under_an_unfamiliar_heading(heading):
     [
         "1. Agree the fees. | 2. Note the risks.",
         "All sums are net of tax. | ## Revenue | 1. Agree the fees. | 2. Note the risks.",
+        "Sums are net. | Rents are gross. | Cabinet is asked to put to Council: | 1. Higher fees. | 2. A shed.",
         "The Harbour Committee has put forward these: | 1. Higher fees. | 2. A new shed.",
     ],
 )
@@ -69,6 +71,56 @@ def test_those_of_another_body_stay_in_the_body_of_a_report_that_has_its_own():
 def test_a_further_part_directly_below_the_recommendations_is_one():
     found = read("# 2. Recommendations | That the plan be noted. | # 3. Tax Recommendations | That the tax be set.")
     assert len(found.recommendations) == 2
+
+
+@pytest.mark.parametrize("own", ["Recommendations", "Particulars of Recommendations"])
+@pytest.mark.parametrize("between", ["", f"# Plans | {PROSE}"])
+def test_quoted_instructions_are_no_further_part(own, between):
+    quoted = "# Recommendations of the Peer Review | 1. Agree the fees. | 2. Note the risks."
+    found = read(f"# {own} | That the plan be noted. | {between}{quoted}")
+    assert [recommendation.text for recommendation in found.recommendations] == ["That the plan be noted."]
+
+
+def test_a_usual_lead_in_below_the_first_clauses_does_not_hide_their_heading():
+    found = read(
+        f"# Particulars of Recommendations | {CLAUSES}Cabinet is asked to: | 4. Buy a van. | 5. Sell the shed."
+    )
+    assert clauses(found) == ["1", "2", "3", "4", "5"]
+
+
+@pytest.mark.parametrize("heading", ["Details of the Proposed Decision", "Recommended Course of Action"])
+def test_a_decision_that_is_only_proposed_needs_no_lead_in(heading):
+    assert clauses(read(f"# {heading} | 1. Agree the fees. | 2. Note the risks.")) == ["1", "2"]
+
+
+def test_remarks_above_a_usual_lead_in_are_not_recommended():
+    found = read(f"# Budget Recommendations | 4.1 {PROSE}4.2 {PROSE}Cabinet is asked to: | 1. Agree it. | 2. Note it.")
+    assert [recommendation.text for recommendation in found.recommendations] == ["1. Agree it. 2. Note it."]
+
+
+def test_a_plain_heading_above_a_lead_in():
+    text = f"List of Recommendations\n{LEAD_IN}\n1. Agree the fees.\n2. Note the risks.\nLegal Implications\n{PROSE}"
+    assert clauses(report(f"{HEAD.replace('# Background', 'Summary')}{text}{PROSE * 8}")) == ["1", "2"]
+
+
+def test_a_printed_subheading_may_be_set_like_the_heading_above_it():
+    (printed,) = layout_pages(
+        page(
+            [
+                run("Particulars of Recommendations", y=100, bold=True),
+                run("General Fund", y=140, bold=True),
+                run("1. Agree the fees.", y=180),
+                run("2. Note the risks.", y=220),
+            ]
+        )
+    )
+    assert clauses(report_of([*items(HEAD), *printed.items])) == ["1", "2"]
+
+
+def test_a_joint_list_that_names_the_papers_first_gives_both():
+    found = read("# Background Papers and Appendices | Survey of the Pier | Appendix A: Map | Appendix B: Fees")
+    assert found.appendices == ("Appendix A: Map", "Appendix B: Fees")
+    assert [paper.title for paper in found.background_papers] == ["Survey of the Pier"]
 
 
 def test_a_heading_for_the_purpose_and_the_recommendations_gives_both():
@@ -122,6 +174,9 @@ def test_background_papers_under_an_unfamiliar_heading(heading, count):
         "# Legal Implications* / # Consultation / # Equalities*",
         "# Financial Context / # Legal Implications* / # Plans / # Ferry / # Pier / # Financial Implications*",
         "# Financial Context / # Plans / # Ferry / # Legal Cases",
+        "# Comments of Corporate Finance* / # Observations of the Legal Team*",
+        "# Impact of the Local Government Finance Settlement",
+        "# Comments of the Finance Scrutiny Committee",
         "# Comments of Boat Owners",
         "# Policy Statement",
         "# Observations on the Financial Strategy",

@@ -28,7 +28,21 @@ def heads_recommendations(heading: Block, following: Flow) -> bool:
     if combined_with_recommendations(title) is not None:  # narrative comes first
         return any(starts_with_lead_in(block.text) for block in blocks)
     first_clause = [block for block in blocks if block.label][:1]
-    return any(_asks(block.text) for block in (*blocks[:_OPENING_BLOCKS], *first_clause))
+    if any(_asks(block.text) for block in (*blocks[:_OPENING_BLOCKS], *first_clause)):
+        return True
+    unusual = (block.text for block in blocks if known_heading(block) is None)  # a usual lead-in starts its own section
+    return any(starts_with_lead_in(text) and is_unfinished(text) for text in unusual)
+
+
+def heads_further_recommendations(heading: Block, following: Flow) -> bool:
+    """Whether a heading is that of more of a report's own recommendations, and not of those that others have made.
+
+    A list of instructions may be quoted, as under "Recommendations of the Peer Review". Its own text addresses a body.
+    """
+    first = next((item for item in _items_under(heading, following) if isinstance(item, Block)), None)
+    if first is None or not (first.text.startswith("That ") or starts_with_lead_in(first.text)):
+        return False
+    return heads_recommendations(heading, following)
 
 
 def _asks(text: str) -> bool:
@@ -51,7 +65,15 @@ def kind_by_main_word(heading: Block, following: Flow) -> PartKind | None:
 
 def _items_under(heading: Block, following: Flow) -> list[Item]:
     """The items before the next heading that is one of the usual ones, or is set like this one."""
-    return list(takewhile(lambda item: not _ends_section(item, heading), following))
+    start = 1 if following and _is_first_subheading(following[0]) else 0
+    return [*following[:start], *takewhile(lambda item: not _ends_section(item, heading), following[start:])]
+
+
+def _is_first_subheading(item: Item) -> bool:
+    """Whether the line directly below a printed heading is under it. Without numbers, both may only be in bold."""
+    if not isinstance(item, Block) or not item.lines:
+        return False
+    return is_heading(item) and item.label is None and known_heading(item) is None
 
 
 def _ends_section(item: Item, heading: Block) -> bool:

@@ -57,7 +57,7 @@ def find_appendices(
         if section.kind == "appendices":
             names.extend(_listed_appendices(section, rest))
         elif section.kind == "background_papers":
-            names.extend(attached_name(block.text) for block in section.blocks if _is_appendix(block))
+            names.extend(attached_name(block.text) for block in section.blocks if _is_among_papers(block, section))
     if not any(names):
         names.extend(attached_name(block.text) for section in sections for block in _unheaded_list(section))
         names.extend(map(_appendix_under_label, sections))
@@ -185,6 +185,12 @@ def _is_appendix(block: Block) -> bool:
     return block.label is not None and read_appendix(block.text) is not None
 
 
+def _is_among_papers(block: Block, section: ReportSection) -> bool:
+    """Whether an entry of the background papers is an appendix. It needs no number if the heading names both lists."""
+    is_joint_list = "appendices" in subjects_of(section.title or "")
+    return _is_appendix(block) or (is_joint_list and is_appendix_entry(block.text))
+
+
 def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]:
     """The entries of a list; blocks side by side are one entry. "None" ends the list, and what follows is `rest`."""
     rows = list(rows_of(section.blocks))
@@ -247,7 +253,7 @@ class _PaperList:
                     self.rest.extend(others)
             elif self.found and _links_paper(first, above):
                 self._add_link(first)
-            elif not _is_appendix(first):
+            elif not _is_among_papers(first, section):
                 for part, text in _split_papers(first):
                     self.add(part, text)
             above = first

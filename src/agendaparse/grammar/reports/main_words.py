@@ -5,7 +5,7 @@ this Report". A phrase with "of" may only name a container, as "Particulars of R
 """
 
 from functools import lru_cache
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
@@ -29,14 +29,21 @@ _PAPERS = frozenset(("paper", "document", "documentation"))
 _FINANCE = frozenset(("finance", "financial", "resource"))
 _LAW = frozenset(("legal", "law"))
 _STATUTORY = _FINANCE | _LAW | {"151", "s151", "equality", "diversity"}
+_ADVISERS = frozenset(words_of("officer director manager adviser advisor partner service team department directorate"))
+_UNDECIDED = frozenset(("proposed", "recommended", "draft"))
+_DECISIONS = frozenset(("decision", "resolution", "action"))
 
 
 @lru_cache(maxsize=512)
 def subjects_of(heading: str) -> frozenset[Subject]:
     """The usual parts of a report that the main words of a heading name."""
     found: set[Subject] = set()
+    is_undecided = False
     for *modifiers, main in _noun_phrases(heading):
-        if main in _SUBJECTS:
+        is_undecided = is_undecided or not _UNDECIDED.isdisjoint(modifiers)
+        if is_undecided and main in _DECISIONS:  # "Proposed Decision", "Recommended Course of Action"
+            found.add("recommendations")
+        elif main in _SUBJECTS:
             found.add(_SUBJECTS[main])
         elif "background" in modifiers:
             found.add("background_papers" if main in _PAPERS else "background")
@@ -46,8 +53,16 @@ def subjects_of(heading: str) -> frozenset[Subject]:
 def heads_statutory_advice(heading: str) -> bool:
     """Whether a heading is that of advice on finance, law or equality: "Comments of the Acting Director of Law"."""
     words = words_of(heading)
-    has_other_subject = "on" in words  # "Impact on the Financial Strategy"
-    return "advice" in subjects_of(heading) and not _STATUTORY.isdisjoint(words) and not has_other_subject
+    if "advice" not in subjects_of(heading) or "on" in words:  # "Impact on the Financial Strategy"
+        return False
+    modifiers = takewhile(lambda word: _SUBJECTS.get(word) != "advice", words)
+    return not _STATUTORY.isdisjoint(modifiers) or _names_adviser(words)
+
+
+def _names_adviser(words: tuple[str, ...]) -> bool:
+    """Whether a word such as "Finance" names an officer or a department, and not a thing: "Finance Settlement"."""
+    later = (following for word, following in pairwise((*words, "")) if word in _STATUTORY)
+    return any(word in _ADVISERS or word in _JOINTS or not word.isalpha() for word in later)
 
 
 def adviser_of(heading: str) -> Literal["finance", "law"] | None:
@@ -67,6 +82,6 @@ def _noun_phrases(heading: str) -> list[list[str]]:
     for word in takewhile(lambda word: word not in _PREPOSITIONS, words):
         if word in _JOINTS:
             phrases.append([])
-        elif word.isalpha() and word != "s" and not (phrases[-1] and word.endswith("ed")):
+        elif word.isalpha() and word not in ("s", "the") and not (phrases[-1] and word.endswith("ed")):
             phrases[-1].append(word)
     return [phrase for phrase in phrases if phrase]
