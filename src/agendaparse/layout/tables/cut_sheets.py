@@ -72,7 +72,7 @@ def _lacks_header(below: Table, above: Table) -> bool:
     """
     header, top = _rows_above_figures(above), _rows_above_figures(below)
     names = max(map(len, header), default=0)
-    if names < MIN_COLUMNS - 1:
+    if names < MIN_COLUMNS - 1 or _starts_like(below, above):
         return False
     units = {"£", *(word for row in header for text in row for word in text.split() if _UNIT.fullmatch(word))}
     is_only_header = len(header) == len(above.rows)
@@ -85,6 +85,21 @@ def _lacks_header(below: Table, above: Table) -> bool:
         return any(map(str.isalnum, text))
 
     return all(2 * sum(map(is_name, row)) < names for row in top)
+
+
+def _starts_like(below: Table, above: Table) -> bool:
+    """Whether a table has a header of numbers or dates: a row in the style of the other's, unlike its next."""
+    if len(below.rows) < 2:
+        return False
+    first, second = ([cell for cell in row if cell.text and cell.column] for row in below.rows[:2])
+    header = next(([cell for cell in row if cell.text and cell.column] for row in above.rows if len(row) > 1), [])
+    if not any(is_figure(cell.text) for cell in first) or not any(is_figure(cell.text) for cell in second):
+        return False
+    return _styles(first) == _styles(header) != _styles(second)
+
+
+def _styles(cells: Sequence[Cell]) -> set[tuple[bool, int | None]]:
+    return {(cell.bold, cell.fill) for cell in cells}
 
 
 def _rows_above_figures(table: Table) -> list[list[str]]:
