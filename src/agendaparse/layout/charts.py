@@ -20,6 +20,8 @@ MAX_TITLE_WORDS = 20
 
 _TICK = re.compile(r"(?P<minus>-)?£?(?P<number>\d[\d,]{0,14}(?:\.\d{1,4})?) ?(?:%|k|m|bn)?")
 
+_Tick = tuple[Run, float]  # a number that may be on a scale, and its value
+
 
 def mark_chart_text(items: Iterable[Item], page: Page) -> None:
     """Set `in_chart` on the blocks that are printed inside a chart."""
@@ -42,7 +44,7 @@ def chart_boxes(page: Page) -> set[Box]:
     """The areas of a page's charts: the frame around a scale, bars or a plot, or else the space beside a scale."""
     frames = [shape.box for shape in page.shapes if _may_frame_chart(shape, page)]
     charts: set[Box] = set()
-    for scale in _scales(page.runs):
+    for scale in _scales(_ticks(page.runs)):
         beside = Box(scale.x1, scale.top - MAX_TITLE_RISE_PT, page.width, scale.bottom)
         charts.add(_frame_around(scale, frames) or beside)
     if frames:
@@ -58,8 +60,9 @@ def plot_areas(page: Page) -> list[Box]:
     """
     if not page.shapes:
         return []
-    areas = []
-    for scale in _scales(page.runs):
+    numbers = _ticks(page.runs)
+    areas = [area for scale in _sideways_scales(numbers) if (area := _plot_along(scale, page.shapes))]
+    for scale in _scales(numbers):
         ticks = [run.box for run in page.runs if _is_inside(run.box, scale)]
         beside = [shape for shape in page.shapes if shape.box.x0 >= scale.x1 and shape.box.overlap_y(scale) > 0]
         marks = [*(shape.box for shape in beside if shape.kind == "rule"), *_bars(beside)]
@@ -68,6 +71,21 @@ def plot_areas(page: Page) -> list[Box]:
             frames = [shape.box for shape in page.shapes if _may_frame_chart(shape, page)]
             areas.append(scale._replace(x1=(_frame_around(scale, frames) or Box.around(level)).x1))
     return areas
+
+
+def _plot_along(scale: Sequence[Box], shapes: Sequence[Shape]) -> Box | None:
+    """The area of a sideways scale with the bars that start at its zero. A table's header is inside a fill's edge."""
+    zero, second = scale[:2]
+    fills = [shape for shape in shapes if shape.kind == "area" and zero.x0 < shape.box.x0 < zero.x1]
+    area = Box.around(scale)
+    bars = []
+    for fill in sorted(fills, key=lambda fill: -fill.box.overlap_y(zero)):  # from the nearest, as far as another chart
+        if fill.box.overlap_y(area) > -MIN_PLOT_PT:
+            bars.append(fill)
+            area = Box.around((area, fill.box))
+    if not any(_bars(bars)):
+        return None
+    return area._replace(x1=scale[-1].mid_x + second.mid_x - zero.mid_x)  # a bar's figure may be past the last tick
 
 
 def _may_frame_chart(shape: Shape, page: Page) -> bool:
@@ -101,26 +119,44 @@ def _bars(shapes: Sequence[Shape]) -> Iterator[Box]:
             yield Box.around(bars)
 
 
-def _scales(runs: Sequence[Run]) -> Iterator[Box]:
-    """The columns of numbers that fall in equal steps at equal distances. Numbered rows and years rise instead."""
+def _ticks(runs: Sequence[Run]) -> list[_Tick]:
+    """The runs that are only a number, from the top down."""
     ticks = [(run, value) for run in runs if not run.rotation and (value := _tick_value(run.text)) is not None]
-    ticks.sort(key=lambda tick: tick[0].baseline)
+    return sorted(ticks, key=lambda tick: tick[0].baseline)
+
+
+def _sideways_scales(numbers: Sequence[_Tick]) -> Iterator[list[Box]]:
+    """The lines of numbers that rise from zero in equal steps at equal distances."""
+    for line in group_by(numbers, lambda tick: round(tick[0].baseline)).values():
+        line.sort(key=lambda tick: tick[0].box.x0)
+        for ticks in group_consecutive(line, lambda before, tick: tick[1] > before[-1][1]):
+            if len(ticks) < MIN_TICKS or ticks[0][1] != 0:
+                continue
+            steps = [(right.box.mid_x - left.box.mid_x, high - low) for (left, low), (right, high) in pairwise(ticks)]
+            if all(_is_same_step(step, steps[0]) for step in steps):
+                yield [run.box for run, _ in ticks]
+
+
+def _scales(numbers: Sequence[_Tick]) -> Iterator[Box]:
+    """The columns of numbers that fall in equal steps at equal distances. Numbered rows and years rise instead."""
     columns = (
-        *group_by(ticks, lambda tick: round(tick[0].box.x1 / ALIGNED_PT)).values(),
-        *group_by(ticks, lambda tick: round(tick[0].box.x0 / ALIGNED_PT)).values(),
+        *group_by(numbers, lambda tick: round(tick[0].box.x1 / ALIGNED_PT)).values(),
+        *group_by(numbers, lambda tick: round(tick[0].box.x0 / ALIGNED_PT)).values(),
     )
     for column in columns:
         # Charts that are one above another have their scales in one column.
         for ticks in group_consecutive(column, lambda above, tick: tick[1] < above[-1][1]):
+            if len(ticks) < MIN_TICKS:
+                continue
             steps = [(lower.baseline - upper.baseline, high - low) for (upper, high), (lower, low) in pairwise(ticks)]
-            if len(ticks) >= MIN_TICKS and all(_is_same_fall(step, steps[0]) for step in steps):
+            if all(_is_same_step(step, steps[0]) for step in steps):
                 yield Box.around(run.box for run, _ in ticks)
 
 
-def _is_same_fall(step: tuple[float, float], first: tuple[float, float]) -> bool:
-    """Whether two steps of a scale, each a distance and a fall in value, are equal."""
-    distance, fall = step
-    return fall > 0 and isclose(fall, first[1]) and abs(distance - first[0]) <= ALIGNED_PT
+def _is_same_step(step: tuple[float, float], first: tuple[float, float]) -> bool:
+    """Whether two steps of a scale, each a distance and a change in value, are equal."""
+    distance, change = step
+    return isclose(change, first[1]) and abs(distance - first[0]) <= ALIGNED_PT
 
 
 def _tick_value(text: str) -> float | None:

@@ -201,3 +201,41 @@ def test_a_block_of_a_sheet_stays_under_the_header_unless_it_has_its_own(sheet, 
     canvas = Canvas()
     blocks = print_sheet(canvas, sheet, [150, 60, 60, 60], lines)
     assert len(tables_of(parse_pages([canvas], [Tag("Document", [Tag("P"), *blocks])]))) == count
+
+
+@pytest.mark.parametrize("names", ["31.03.31|31.03.32|31.03.33", "2%|3%|4%", "1|2|3"])
+def test_a_header_of_numbers_starts_another_table(names):
+    canvas = Canvas()
+    blocks = print_sheet(canvas, f"{HEADER}\n{GROUP}\n\n*Reserves|{names}\n{GROUP}", [150, 60, 60, 60], "borders")
+    first, _ = tables_of(parse_pages([canvas], [Tag("Document", [Tag("P"), *blocks])]))
+    assert first[1:] == GROUP.split("\n")
+
+
+@pytest.mark.parametrize("heading", ["Source: Loans", "+ Growth agreed in the year", "# Schemes that grants fund"])
+def test_the_heading_of_a_group_is_no_footnote(heading):
+    assert tables_of(drawn(f"*Service|Budget|Forecast\n{BODY}\n{heading}\n{BODY}"))[0][4] == f"{heading}||"
+
+
+def test_a_footnote_may_be_above_the_total_if_a_row_has_its_mark():
+    sheet = f"*Service|Budget|Forecast\n{BODY}\nPiers+|1.0|1.0\n+Net of the ferry grant\nTotal|8.4|8.8"
+    (table,) = drawn(sheet).sections[0].tables
+    assert (table.notes, len(table.rows)) == ("+Net of the ferry grant", 5)
+
+
+def test_days_of_september_in_a_header_are_not_ninths():
+    assert tables_of(drawn(f"*Week|6/9|13/9\n{BODY}")) == [["Week|6/9|13/9", *ROWS]]
+
+
+@pytest.mark.parametrize(("zero", "count"), [(147.5, 0), (153, 1)])
+def test_rising_figures_are_a_scale_if_bars_start_at_their_zero(zero, count):
+    canvas = Canvas().grid(range(150, 451, 60), [100, 220])
+    for n in range(5):
+        text = str(100 * n)
+        canvas.write(zero + 60 * n - 2.5 * (len(text) - 1), 235, text)
+    for n, (label, value) in enumerate([("Tolls", 120), ("Fuel", 340), ("Rents", 220), ("Fees", 410)]):
+        canvas.area(150, 105 + 30 * n, 150 + 0.6 * value, 125 + 30 * n, 0x808080)
+        canvas.write(110, 118 + 30 * n, label)
+        canvas.write(154 + 0.6 * value, 118 + 30 * n, str(value))
+    pack = parse_pages([canvas])
+    assert len(tables_of(pack)) == count
+    assert "table-not-read" not in [d.code for d in pack.diagnostics]
