@@ -139,7 +139,12 @@ def _labels_outside(rows: _Rows, cells: Sequence[TaggedCell], page: DrawnPage) -
     if not with_figures:
         return []
     tagged = {id(run) for cell in cells for run in cell.runs.get(page.number, ())}
-    others = [run for run in page.runs if id(run) not in tagged and not run.rotation and has_word(run.text)]
+    boxes = [text.box for row in with_figures for text in row]
+    top, bottom = min(box.top - box.height for box in boxes), max(box.bottom + box.height for box in boxes)
+    level = (run for run in page.runs if id(run) not in tagged and top <= run.box.mid_y <= bottom)
+    others = [run for run in level if not run.rotation and has_word(run.text)]
+    if not others:  # nearly every table
+        return []
     others.sort(key=lambda run: run.box.mid_y)
     found = [words for row in with_figures if (words := _words_before(row, others, page.grids))]
     return [run for words in found for run in words] if len(found) >= min(MIN_ROWS, len(with_figures)) else []

@@ -1,8 +1,8 @@
 """Report each drawn grid of figures that is in no table, so that none is lost in silence."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
-from agendaparse.document import Box, Notice, Page, Table
+from agendaparse.document import Item, Line, Notice, Page, Table
 from agendaparse.layout.charts import plot_areas
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.cells import runs_in_cells
@@ -14,23 +14,24 @@ MIN_ROWS = 2
 MIN_FIGURES = 4
 
 
-def unread_grids(page: Page, grids: Sequence[RuledGrid], tables: Sequence[Table]) -> Iterator[Notice]:
-    """A notice for each grid of a page whose figures, for the most part, have no cells in the tables on that page."""
+def first_lines(items: Iterable[Item]) -> Iterator[Line]:
+    """The first line of each cell, in the tables among some items."""
+    cells = (cell for item in items if isinstance(item, Table) for cell in item.cells)
+    return (cell.blocks[0].lines[0] for cell in cells if cell.blocks and cell.blocks[0].lines)
+
+
+def unread_grids(page: Page, grids: Sequence[RuledGrid], cells: Sequence[Line]) -> Iterator[Notice]:
+    """A notice for each grid of a page whose figures, for the most part, start none of the cells that were read."""
+    middles = [((x0 + x1) / 2, (top + bottom) / 2) for x0, top, x1, bottom in (line.box for line in cells)]
     for grid in filter(could_be_table, grids):
-        read = _count_read(tables, page.number, grid.box)
+        left, top, right, bottom = grid.box
+        read = sum(left <= x <= right and top <= y <= bottom for x, y in middles)
         if 2 * read >= len(grid.regions):  # most grids, without a look at their text
             continue
-        cells = group_pairs((index, run) for run, index in runs_in_cells(grid, page.runs))
-        rows = [grid.regions[index].row for index, inside in cells.items() if is_figure(text_of(inside))]
+        texts = group_pairs((index, run) for run, index in runs_in_cells(grid, page.runs))
+        rows = [grid.regions[index].row for index, inside in texts.items() if is_figure(text_of(inside))]
         if len(rows) < MIN_FIGURES or len(set(rows)) < MIN_ROWS or 2 * read >= len(rows):
             continue
         if not any(area.overlap(grid.box) > 0 for area in plot_areas(page)):
             message = f"PDF page {page.number} has a grid of figures that was not read as a table."
             yield Notice("table-not-read", message, page.number, grid.box)
-
-
-def _count_read(tables: Sequence[Table], page: int, area: Box) -> int:
-    """How many cells of some tables start in an area."""
-    cells = (cell for table in tables for cell in table.cells if cell.page == page and cell.blocks)
-    boxes = (line.box for cell in cells for line in cell.blocks[0].lines[:1])
-    return sum(area.contains(box.mid_x, box.mid_y) for box in boxes)
