@@ -104,6 +104,15 @@ def test_hidden_text_on_a_pasted_table_does_not_keep_it_from_ocr(mode, is_looked
     assert ("picture-not-read" in [note.code for note in read(data, ocr=False).notes]) == is_looked_at
 
 
+def test_a_pasted_table_with_figures_centred_beside_wrapped_labels_is_reported():
+    content = ""
+    for bottom in (4, 36, 68):
+        content += text("Loans to the harbour trust and to the ferry company", 6, bottom + 17)
+        content += text("that are due within the year", 6, bottom + 5) + text("1,204.50", 380, bottom + 11)
+    (note,) = read(report_with(picture_of(content, (440, 100))), ocr=False).notes
+    assert note.code == "picture-not-read"
+
+
 def test_a_pasted_chart_is_not_reported():
     assert read(report_with(chart_picture())).notes == []
 

@@ -36,6 +36,7 @@ MIN_LINES = 3
 MIN_IN_LINES = 0.7  # share of all edges that are in lines of text
 MIN_PLAIN = 0.6  # share of the pixels that are in flat colour
 MIN_DENSITY = 16  # of 255: the same as MIN_EDGES, on average over a line; the label of an axis has less
+MAX_BETWEEN_LINES = 0.5  # share of the average detail of two lines, in the calmest row between them
 MAX_FIRST_LINE = 0.25  # share of the height above the first line; a chart has its text at the bottom
 
 
@@ -114,6 +115,16 @@ def _lines_of_text(rows: Sequence[int]) -> Iterator[tuple[int, int]]:
     top = 0
     for busy, group in groupby(rows, lambda row: row >= MIN_EDGES):
         band = list(group)
-        if busy and LINE_HEIGHT_PX[0] <= len(band) <= LINE_HEIGHT_PX[1] and sum(band) >= MIN_DENSITY * len(band):
-            yield top, sum(band)
-        top += len(band)
+        for line in _parted(band):
+            if busy and LINE_HEIGHT_PX[0] <= len(line) <= LINE_HEIGHT_PX[1] and sum(line) >= MIN_DENSITY * len(line):
+                yield top, sum(line)
+            top += len(line)
+
+
+def _parted(band: list[int]) -> list[list[int]]:
+    """A band, or the two lines in it. A figure that is centred beside a wrapped label leaves no calm row between."""
+    lowest, highest = LINE_HEIGHT_PX
+    if not highest < len(band) <= 2 * highest:
+        return [band]
+    cut = min(range(lowest, len(band) - lowest), key=band.__getitem__)
+    return [band[:cut], band[cut:]] if band[cut] <= MAX_BETWEEN_LINES * sum(band) / len(band) else [band]
