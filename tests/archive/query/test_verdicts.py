@@ -142,16 +142,17 @@ def test_a_reprinted_report_keeps_the_verdicts_of_its_own_meeting(tmp_path, late
         ("Lido Hours", False, [("07-02", None)]),
     ],
 )
-@pytest.mark.parametrize("name", ["Appendix 1 - Cabinet report", "Cabinet report"])
+@pytest.mark.parametrize("heading", ["Appendix 1\n\n", ""], ids=["appendix", "report"])
 def test_a_report_behind_a_call_in_keeps_the_verdicts_of_its_own_meeting(
-    tmp_path, name, minuted, has_own_copy, expected
+    tmp_path, heading, minuted, has_own_copy, expected
 ):
     title = "Call-in of the Pier Lease"
     papers = {
         "cabinet/minutes.md": minutes((minuted, "RESOLVED that the pier be let.")),
         "july/page.html": saved_page(("Apologies", ""), (title, ""), date="Tuesday, 2nd July, 2030"),
         "july/call-in.md": report(title, date="2 July 2030"),
-        f"july/{name}.md": asking("Pier Lease", "That the pier be let.", text="## 2. Background\n\nIt is empty."),
+        "july/paper-35.md": heading
+        + asking("Pier Lease", "That the pier be let.", text="## 2. Background\n\nIt is empty."),
     }
     if has_own_copy:
         papers["june/paper-7.md"] = asking("Pier Lease", "That the pier be let.")
@@ -164,7 +165,7 @@ def test_a_draft_for_a_later_meeting_is_not_what_that_meeting_was_recommended(tm
     papers = {
         "june/page.html": saved_page(("Apologies", ""), (title, "")),
         "june/report.md": asking(title, "That the pier be let."),
-        "june/Appendix 1 - Draft report.md": report(title, date=date),
+        "june/draft.md": "Appendix 1\n\n" + report(title, date=date),
         "july/minutes.md": minutes((title, "RESOLVED that the Cabinet support the scheme."), date=date),
     }
     assert [f"{date:%m-%d}" for date, _ in outcomes(tmp_path, papers, "meeting_date", "verdict")] == ["06-04"]
