@@ -117,16 +117,26 @@ def test_no_page_has_a_private_word(results):
         "ItemPapers", "MinuteItem", "MinuteParagraph", "Minutes", "Motion", "RagHistory", "RagRow", "RagTable",
         "Recommendation", "RecordTuple", "Report", "Resolution", "SearchResults", "Section", "SectionBlock", "Table",
         "TableReader", "TextChunk", "Timeline", "TimelineEvent", "Vote",
+        "Clause", "Contact", "Implication", "Part", "ReportParagraph", "ResolutionClause",
     }  # fmt: skip
 
 
 def test_a_type_that_the_papers_do_not_give_refuses_or_has_no_words_of_its_own(results):
     def is_filtered(kind):
-        by_origin = public.dispatch(WithParent)  # which the other records in papers show to work
-        return public.dispatch(kind) not in (public.dispatch(object), by_origin)
+        # The other records in papers show that origins and marks work.
+        return public.dispatch(kind) not in map(public.dispatch, (object, WithParent, m.Clause))
 
     untried = types_with_pages() - set(map(type, results))
     assert {kind.__name__ for kind in untried if is_filtered(kind)} <= {"ModelUse", "PageRange", "WorkPlan"}
+
+
+def test_the_names_in_public_records_and_an_archive_have_pages(pack, archive):
+    (minutes,) = pack.minutes
+    motion = minutes.items[1].motions[0]
+    for result in (pack.membership[0].person, minutes.attendance[0].person, motion.proposer, motion.vote.ayes, archive):
+        assert "Elm" in result.to_html() or "Ash" in result.to_html()
+        assert "Left out" not in result.to_html()
+    assert "Left out" in minutes.items[4].motions[0].proposer.to_html()
 
 
 def test_a_page_says_what_it_leaves_out_and_has_it_on_request(pack, archive):

@@ -110,6 +110,10 @@ class Archive(Result):
     def _view(self) -> DisplayPart:
         return archive_view(self.tables)
 
+    def _page_view(self, *, with_exempt: bool) -> DisplayPart:
+        """A page has only counts, bodies and dates. The calls to try, which quote titles, are not for its readers."""
+        return self._view()
+
     def __repr__(self) -> str:
         """Return the location and the main row counts."""
         counts = ", ".join(

@@ -19,8 +19,15 @@ from agendaparse.matching.section_warnings import cited_sections, without_words
 from agendaparse.models import (
     AgendaItem,
     AgendaPack,
+    BackgroundPaper,
+    Clause,
     ClauseVerdict,
+    Consideration,
+    Contact,
     EarlierDecision,
+    EqualityAnswer,
+    Implication,
+    ItemDocument,
     ItemPapers,
     Meeting,
     Member,
@@ -29,16 +36,23 @@ from agendaparse.models import (
     Minutes,
     ModelUse,
     PageRange,
+    Part,
+    Person,
     Quality,
     RagTable,
     Report,
+    ReportParagraph,
     Resolution,
+    ResolutionClause,
     Section,
     SectionBlock,
+    Signatory,
     Table,
     TextChunk,
+    VoteSide,
     WorkPlan,
 )
+from agendaparse.models.context.exempt_parts import is_exempt_part
 from agendaparse.models.context.parents import WithParent, origin_of
 from agendaparse.models.lists import RecordGroups, RecordSequence, RecordTuple
 from agendaparse.models.navigation import file_of
@@ -92,6 +106,27 @@ def _by_origin(record: WithParent) -> WithParent | None:
     if not origin.is_in_pack:
         refuse(record)
     return None if origin.is_exempt else record
+
+
+@public.register
+def _by_mark(
+    part: BackgroundPaper
+    | Clause
+    | Consideration
+    | Contact
+    | EqualityAnswer
+    | Implication
+    | ItemDocument
+    | Part
+    | Person
+    | ReportParagraph
+    | ResolutionClause
+    | Signatory
+    | VoteSide,
+) -> object:
+    if (is_exempt := is_exempt_part(part)) is None:
+        refuse(part)
+    return None if is_exempt else part
 
 
 @public.register

@@ -111,6 +111,8 @@ PdfPage = Annotated[int, Field(ge=1)]
 class Model(Displayed, BaseModel):
     """Base class of all models. They are frozen, and ignore fields that a later version added."""
 
+    __slots__ = ("_is_exempt_part",)  # not a field; see `context/exempt_parts.py`
+
     model_config = ConfigDict(
         frozen=True,
         extra="ignore",

@@ -9,7 +9,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.exempt_rows import ExemptRows, exempt_rows
 from agendaparse.archive.query.history import RagHistory, RagPoint
 from agendaparse.archive.query.meetings import ArchivedMeeting
-from agendaparse.archive.query.persons import ArchivedPerson, DeclaredInterest, PersonSource
+from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, DeclaredInterest, PersonSource
 from agendaparse.archive.query.private_items import items_with_private_titles
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.query.timeline import EventSource, Timeline, TimelineEvent
@@ -28,8 +28,8 @@ _NO_BUSINESS: Final = dict.fromkeys(("number", "item_id", "decision", "vote", "m
 
 
 @public.register
-def _sizes_of_tables(tables: Tables) -> Tables:
-    return tables
+def _only_counts(result: Tables | AttendanceRate) -> object:
+    return result
 
 
 @public.register

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple, cast
 
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.models.agenda import AgendaItem
+from agendaparse.models.context.exempt_parts import mark_parts
 from agendaparse.models.context.mentions import mentions_by_record
 from agendaparse.models.context.paper_text import PaperText
 from agendaparse.models.context.parents import (
@@ -94,6 +95,7 @@ def printed_meeting(pack: AgendaPack) -> PrintedMeeting:
 def pass_on_origins(pack: AgendaPack) -> None:
     """Set the origin of the records of a pack that is being built."""
     own = _origin_of_pack(pack)
+    mark_parts(vars(pack).get("meeting"), is_exempt=False)
     all_minutes = _records(pack, "minutes")
     of_diagnostics = own._replace(is_exempt=_has_exempt_text(pack))  # which a message may quote
     headed = (_with_heading(found, all_minutes) for found in _records(pack, "diagnostics"))
@@ -236,6 +238,8 @@ def _with_origin[R: WithParent](
     if own.is_in_pack and (own != placed or lists):
         record = record.model_copy()
     vars(set_origin(record, placed)).update(lists)
+    is_exempt = record.exempt if isinstance(record, Resolution) else origin.is_exempt or _is_exempt(record)
+    mark_parts(record, is_exempt=is_exempt)
     if paper and (texts := _OUTLINED_TEXTS.get(type(record))):
         add_line_starts(record, paper.line_starts(texts(record)))
     if paper and isinstance(record, MinuteItem) and record.tables:
