@@ -88,19 +88,20 @@ _AUTHORITY = regex.compile(  # "As agreed at the last meeting,"
     r"(?:^|,\s|\bthat\s) \K (?:as|which|under|in\saccordance\swith|pursuant\sto|further\sto) \b [^,]{1,120} (?=,)",
     regex.IX,
 )
+_AFTER_CLOSING = r"\b (?:exclu\w+|session|private|camera|closed|part\s(?:2|ii|two)) \b .{0,80}? \K"
 _PURPOSE = regex.compile(  # "... be excluded to discuss next year's pay"
-    r"""
-    \b (?:exclu\w+|session|private|camera) \b .{0,80}? \K
+    rf"""
+    {_AFTER_CLOSING}
     \s (?:to\s(?:discuss|consider|hear|allow|enable)|while|whilst|because|as|due\sto|in\sview|for) \b .*
     """,
     regex.IX,
 )
 _FURTHER_BUSINESS = regex.compile(  # "... went into closed session and resolved to sell"
-    r"""
-    \b (?:exclu\w+|session|private|camera) \b .{0,80}? \K
+    rf"""
+    {_AFTER_CLOSING}
     (?: (?:,|\sand|\swhere) \s (?:(?:it\swas|members|the\s\w+)\s)? (?:resolved|agreed|decided) \s (?:that|to)
       | \sand \s that ) \b
-    (?! .{0,80} \b (?:exclu\w+|withdraw|leave|remain|stay|recording|minutes?|public\sinterest) \b )
+    (?! .{{0,80}} \b (?:exclu\w+|withdraw|leave|remain|stay|recording|minutes?|public\sinterest) \b )
     """,
     regex.IX,
 )
