@@ -40,9 +40,9 @@ def _listed_meeting(meeting: ArchivedMeeting) -> ArchivedMeeting:
 
 @public.register
 def _table(table: TableReader) -> TableReader:
-    if table.name not in _OWN_WORDS:
-        refuse(table)
     exempt = exempt_rows(table.catalogue)
+    if table.name not in _OWN_WORDS:  # a row may quote any paper
+        return refuse(table) if exempt.has_any_of(Tables(table.catalogue).json_names) else table
     is_private = exempt.has_part_of if table.name == "minutes" else exempt.has  # that row has all its paragraphs
     private = list(filter(is_private, table.to_arrow("id")["id"].to_pylist()))
     return table.filter(~is_in("id", private)) if private else table
