@@ -9,6 +9,7 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
+from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.writing import writer
 from agendaparse.display.public import public
 from agendaparse.errors import UsageError
@@ -165,6 +166,12 @@ def test_a_record_that_cannot_tell_refuses(record):
     assert "be sold" in record.to_html(with_exempt=True)
 
 
+def test_a_table_that_joins_records_has_a_page_if_nothing_is_exempt(archive, tmp_path):
+    public_archive = archive_of(tmp_path, {"Pier.md": PAPERS["Harbour Pier Repairs.md"]}, COUNCIL)
+    assert "pier.md" in page_of(public_archive.tables.files)
+    assert page_of(archive.tables.files) is None
+
+
 def test_chunks_hits_and_rows_have_everything_and_say_what_is_exempt(pack, archive):
     flagged = [[(chunk.text, chunk.metadata["exempt"]) for chunk in holder.chunks()] for holder in (pack, archive)]
     flagged += [
@@ -200,7 +207,12 @@ def test_an_archive_of_an_earlier_release_gets_the_flags_as_it_is_read(files, ar
     monkeypatch.setattr(writer, "rows_of", rows_without_flags)
     monkeypatch.setattr(writer, "exempt_paths", lambda _: None)
     older = archive_of(tmp_path, packs_of(files), COUNCIL)
+    with monkeypatch.context() as patched:  # a query that does not read the flag opens no stored result
+        patched.delattr(Store, "read_pack")
+        for name in ("paragraphs", "minutes", "decisions", "decision_clauses", "recommendation_outcomes"):
+            assert older.sql(f"select count(pack) from {name}").fetchall() != [(0,)]
     for name in ("sections", "paragraphs", "resolutions", "minutes", "decisions"):
         expected = {row["id"] for row in archive.tables[name].where(exempt=True).rows("id")}
         assert {row["id"] for row in older.tables[name].where(exempt=True).rows("id")} == expected != set()
+        assert {row[0] for row in older.sql(f"select id from {name} where exempt").fetchall()} == expected
     assert {hit.exempt for hit in older.search(SECRET)} == {True}

@@ -27,6 +27,11 @@ def by_id(table: TableReader, *columns: str) -> dict[str, Row]:
     return {row["id"]: row for row in table.rows("id", *columns)}
 
 
+def without_flags(table: TableReader) -> list[Row]:
+    """Read all columns but `exempt`, for which the stored results of an older archive would be opened."""
+    return table.rows(*(column for column in table.columns if column != "exempt"))
+
+
 def grouped[T](rows: Iterable[T], key: str | Callable[[T], object]) -> defaultdict[Any, list[T]]:
     """Group rows by a column or a function, keeping their order."""
     key_of: Callable[[Any], object] = itemgetter(key) if isinstance(key, str) else key

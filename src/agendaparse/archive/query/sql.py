@@ -5,6 +5,9 @@ import tempfile
 from collections.abc import Mapping
 from typing import Final
 
+import pyarrow as pa
+
+from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.table_notes import note_on_table
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.manifest import Catalogue
@@ -31,6 +34,10 @@ def check_parts(error: Exception, catalogue: Catalogue) -> None:
         catalogue.verify(TABLES)
 
 
+def _exempt_flags(catalogue: Catalogue, ids: pa.ChunkedArray) -> pa.Array:
+    return pa.array(map(exempt_rows(catalogue).has, ids.to_pylist()), pa.bool_())
+
+
 class SqlConnection:
     """A DuckDB connection that can see only the tables of an archive."""
 
@@ -43,6 +50,10 @@ class SqlConnection:
         self._scratch = tempfile.TemporaryDirectory(prefix="agendaparse-")
         self._connection = duckdb.connect(
             config={"autoinstall_known_extensions": "false", "autoload_known_extensions": "false"}
+        )
+        # Completing `exempt` may open stored results. As a function, it runs only for the rows whose flag is read.
+        self._connection.create_function(
+            "is_exempt_row", lambda ids: _exempt_flags(tables.catalogue, ids), ["varchar"], "boolean", type="arrow"
         )
         folder = self._scratch.name.replace("'", "''")
         self._connection.execute(f"set temp_directory = '{folder}'")
@@ -62,7 +73,11 @@ class SqlConnection:
             table = self._tables[name]
             with table.catalogue.scanning(table.name):
                 table.dataset.count_rows()  # reads the footers; DuckDB would report a damaged one without a remedy
-            self._connection.register(name, table.scanned())
+            if table._lacks_flags:
+                rows = self._connection.from_arrow(table._scanned_as_flagged())
+                rows.project("* replace (is_exempt_row(id) as exempt)").create_view(name)
+            else:
+                self._connection.register(name, table.scanned())
             self._unregistered.remove(name)
 
     def run(self, query: str, params: Mapping[str, object] | None = None) -> duckdb.DuckDBPyRelation:

@@ -124,8 +124,13 @@ class TableReader(Result):
 
     def scanned(self) -> ds.Dataset:
         """Return the filtered rows as an Arrow dataset."""
-        if self._names_people or self._lacks_flags:
-            return ds.dataset(self.to_arrow())
+        return ds.dataset(self.to_arrow()) if self._lacks_flags else self._scanned_as_flagged()
+
+    def _scanned_as_flagged(self) -> ds.Dataset:
+        """The filtered rows, in which `exempt` is not completed."""
+        if self._names_people:
+            stored = self.dataset.to_table(filter=self.condition)
+            return ds.dataset(with_person_names(stored, self.name, self.catalogue))
         return self.dataset if self.condition is None else self.dataset.filter(self.condition)
 
     def as_printed(self) -> TableReader:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from agendaparse.archive.query.rows import Readers, Row, by_id
+from agendaparse.archive.query.rows import Readers, Row, by_id, without_flags
 from agendaparse.grammar.decisions.kinds import clause_kind, decision_kind
 from agendaparse.grammar.numbers.sums import sums_in
 
@@ -17,7 +17,7 @@ class _Passage(NamedTuple):
 def decision_clauses(tables: Readers) -> Iterator[Row]:
     """Yield the rows of the view."""
     resolutions = by_id(tables["resolutions"], "clauses", "clause_kinds")
-    for decision in tables["decisions"].rows():
+    for decision in without_flags(tables["decisions"]):
         for index, passage in enumerate(_passages(decision, resolutions.get(decision["resolution"], {}))):
             yield decision | {
                 "id": f"{decision['id']}/passages/{index}",

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from agendaparse.archive.query.decisions import is_business
-from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
+from agendaparse.archive.query.rows import Readers, Row, by_id, grouped, without_flags
 from agendaparse.archive.query.views.gaps import Gaps
 from agendaparse.grammar.names.words import STAFF_POSTS
 from agendaparse.matching.names import committee_name
@@ -25,7 +25,7 @@ class Outcomes:
         self.items = {row["id"]: row for row in tables["items"].rows()}
         self.minuted = {row["id"]: row for row in tables["meetings"].where(source="minutes").rows()}
         self._minutes = by_id(tables["all_minutes"], "pack", "page", "meeting")
-        self._decisions = grouped(filter(is_business, tables["decisions"].rows()), "item_id")
+        self._decisions = grouped(filter(is_business, without_flags(tables["decisions"])), "item_id")
         lost = tables["motions"].where(outcome="lost").rows("item_id", "kind")
         self._lost = {row["item_id"] for row in lost if row["kind"] in ("original", "substantive")}
         self._gaps = Gaps(tables, "items-unreadable")

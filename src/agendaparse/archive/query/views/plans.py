@@ -9,7 +9,7 @@ from itertools import pairwise
 from operator import itemgetter
 from typing import Final
 
-from agendaparse.archive.query.rows import Readers, Row, grouped
+from agendaparse.archive.query.rows import Readers, Row, grouped, without_flags
 from agendaparse.archive.query.views.outcomes import Outcomes, is_body_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.evidence import planned_title_score
@@ -83,7 +83,8 @@ class _PlanEntry:
 def plan_outcomes(tables: Readers) -> Iterator[Row]:
     """Yield each planned item once, with what became of it."""
     outcomes = Outcomes(tables)
-    records = [row | {"committee": row["decided_by"]} for row in tables["decisions"].where(basis="record").rows()]
+    recorded = without_flags(tables["decisions"].where(basis="record"))
+    records = [row | {"committee": row["decided_by"]} for row in recorded]
     held = [row for row in outcomes.items.values() if not row["not_held"]]
     business = grouped(sorted(filter(_date, (*held, *records)), key=itemgetter("meeting_date", "id")), "council")
     meetings = grouped(filter(_date, outcomes.minuted.values()), "council")
