@@ -184,6 +184,12 @@ def test_no_cost_differs_from_a_cost_that_was_not_read(implications, shown):
     assert shown in in_sight(pack_of(report={"implications": listed}))
 
 
+def test_the_text_of_a_file_that_is_only_a_report_has_its_cost():
+    text = "Report to: Cabinet\nTitle: Pier\n\nRecommendation\n\nThat it be painted."
+    pack = agendaparse.parse_text(f"{text}\n\nFinancial Implications\n\nIt costs £400.")
+    assert str(pack).count("It costs £400.") == 1
+
+
 def test_text_has_only_the_title_of_an_earlier_meetings_minutes():
     def minutes_of(date):
         return [{"committee": "Cabinet", "date": date, "items": [{"resolutions": [{"text": "That it rain."}]}]}]

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby
 
 from agendaparse.display.business import recommendation_outline
+from agendaparse.display.costs import cost
 from agendaparse.display.printed_lines import contains_wording, printed_lines
 from agendaparse.display.record_tables import applications_table, coloured_tables
 from agendaparse.display.view import (
@@ -74,7 +75,7 @@ def report_view(report: Report) -> DisplayPart:
         source_line(report),
     ]
     about = Line(joined((report.committee and f"To {report.committee}", particulars)), "faint")
-    in_pack: list[Content] = [about, Line(shortened(summary, MAX_SUMMARY_CHARS)), *proposals, people]
+    in_pack: list[Content] = [about, Line(shortened(summary, MAX_SUMMARY_CHARS)), *proposals, cost(report), people]
     return DisplayPart(titled("Report", report.title), body, in_pack, note=place, call="report.to_markdown()")
 
 
