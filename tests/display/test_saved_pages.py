@@ -79,6 +79,20 @@ def test_warnings_take_one_line_and_unfold_at_their_item():
     assert "The author was not found." in text_of(body_of(pack.papers_for(9)))
 
 
+@pytest.mark.parametrize(
+    ("message", "shown"),
+    [
+        ("Some text is drawn as shapes and was not read. Try --ocr.", "Some text is drawn as shapes and was not read."),
+        ("`status` may be in column 2. Name it in a profile's `[rag_columns]`.", "status may be in column 2."),
+        ("A sum has no header. The table before it has one.", "A sum has no header. The table before it has one."),
+        ("`status` may be in column 2.", "status may be in column 2."),
+    ],
+)
+def test_a_warning_has_no_advice_that_a_reader_cannot_take(message, shown):
+    (fold,) = body_of(pack_of(diagnostics=[warning("field-missing", message)])).find_class("warnings")
+    assert text_of(fold) == f"1 warning from reading these papers {shown}"
+
+
 def test_a_warning_in_a_text_is_placed_by_its_line():
     sections = [
         {"kind": "report", "agenda_item": number, "where": [{"lines": lines}]}

@@ -1,12 +1,16 @@
 """Warnings for the reader of a saved page: one line in plain words, which unfolds to their messages."""
 
+import re
 from collections.abc import Sequence
 
 from agendaparse.display.view import Content, DisplayPart, Line
 from agendaparse.display.wording import counted, file_and_page
+from agendaparse.grammar.sentences import sentences
 from agendaparse.models import AgendaPack, Diagnostic, ItemPapers
 from agendaparse.models.seriousness import warnings_in
 from agendaparse.utils.plurals import plural
+
+_OPTION_OR_SETTING = re.compile(r" --[a-z]|`")
 
 
 def warnings_of_pack(pack: AgendaPack, items: Sequence[ItemPapers]) -> DisplayPart | None:
@@ -41,4 +45,11 @@ def _lines(warnings: Sequence[Diagnostic]) -> list[Line]:
 
 def _with_place(diagnostic: Diagnostic) -> str:
     place = file_and_page(diagnostic) if diagnostic.where else ""
-    return f"{diagnostic.message} See {place}." if place else diagnostic.message
+    finding = _without_advice(diagnostic.message)
+    return f"{finding} See {place}." if place else finding
+
+
+def _without_advice(message: str) -> str:
+    """A message without its closing sentence, if that names an option or a setting. A reader cannot parse again."""
+    *finding, last = [text for _, text in sentences(message)] or [message]
+    return (" ".join(finding) if finding and _OPTION_OR_SETTING.search(last) else message).replace("`", "")
