@@ -198,11 +198,26 @@ class FileParser:
         parser = self if len(files) == 1 else self._for_whole_papers()
         progress = ParseProgress(self.progress, len(files))
         with working_until(Deadline.after(self.timeout)), using_profile(profile), reader_of(model, answers) as reader:
-            packs = [parser._parse_file(file, reader, progress, is_merged=is_list) for file in self._open_each(files)]
+            opened: Iterable[Source] = self._open_each(files)
+            guarded = reader
+            if reader is not None and reader.ask is not None and not reader.selection.send_exempt:
+                opened = list(opened)
+                guarded = replace(reader, exempt_files=parser._exempt_files(opened))
+            packs = [parser._parse_file(file, guarded, progress, is_merged=is_list) for file in opened]
             pack = only_parts(self._with_unused_corrections(_merged(packs) if is_list else packs[0]), self.parts)
             checkpoint()
         progress.finish()
         return pack
+
+    def _exempt_files(self, files: Sequence[Source]) -> frozenset[str]:
+        """Read several files by the rules alone, before a model sees any: an agenda may close another's item."""
+        if len(files) == 1 and not (self.form is None and is_mail(files[0])):
+            return frozenset()
+        from agendaparse.model_reader.confidential import exempt_files  # slow to import
+
+        parser = replace(self, progress=None, parts=None)
+        unreported = ParseProgress(None, len(files))
+        return exempt_files(_merged([parser._parse_file(file, None, unreported, is_merged=True) for file in files]))
 
     def _open_each(self, files: Sequence[SourceLike]) -> Iterator[Source]:
         """Open the files one at a time, under the names that the caller gave."""

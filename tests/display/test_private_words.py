@@ -3,6 +3,7 @@
 import pkgutil
 from contextlib import suppress
 from dataclasses import fields, is_dataclass
+from email.message import EmailMessage
 from importlib import import_module
 
 import pytest
@@ -194,6 +195,24 @@ def test_no_request_to_a_model_has_a_private_word(tmp_path):
         agendaparse.parse(text.encode(), form="markdown", model=model, answers=tmp_path)
     prompts = "".join(request.prompt for request in model.requests)
     assert (SECRET in prompts, PUBLIC in prompts) == (False, True)
+
+
+@pytest.mark.parametrize("is_mailed", [False, True])
+def test_a_model_is_not_sent_a_file_that_another_closes(files, tmp_path, is_mailed):
+    names = ("Agenda.md", "Harbour Pier Repairs.md", "Sale of the Depot.md")
+    source = [files[name] for name in names]
+    if is_mailed:
+        mail = EmailMessage()
+        mail["From"], mail["Subject"] = "clerk@example.org", "Papers"
+        for name in names:
+            mail.add_attachment(PAPERS[name], subtype="markdown", filename=name)
+        source = tmp_path / "papers.eml"
+        source.write_bytes(mail.as_bytes())
+    model = Scripted("{}")
+    pack = agendaparse.parse(source, model=model, answers=tmp_path / "answers")
+    prompts = "".join(request.prompt for request in model.requests)
+    assert (SECRET in prompts, PUBLIC in prompts) == (False, True)
+    assert "model-withheld" in {found.code for found in pack.diagnostics}
 
 
 def test_an_archive_of_an_earlier_release_gets_the_flags_as_it_is_read(files, archive, tmp_path, monkeypatch):

@@ -43,6 +43,7 @@ class ModelReader:
         ask: Asks the model; None if only stored answers are used.
         usage: What has been asked from this process.
         status: Describes what `ask` is waiting for.
+        exempt_files: The hashes of the files that are exempt as a whole, perhaps for a reason in another file.
     """
 
     selection: Selection
@@ -50,6 +51,7 @@ class ModelReader:
     ask: Ask | None = None
     usage: Usage | None = None
     status: Callable[[], str] | None = None
+    exempt_files: frozenset[str] = frozenset()
 
     def __reduce__(self) -> tuple[type[ModelReader], tuple[Selection, AnswerStore]]:
         """Pickle without the connection: the copy uses only stored answers."""

@@ -101,7 +101,7 @@ def merge_model_reading(
 ) -> Stages:
     """Merge the model's reading into that of the rules. `parts` limits the papers that the model is asked about."""
     rules = _Rules.of(split, unchecked)
-    withheld = () if reader.selection.send_exempt else _withheld_pages(rules)
+    withheld = () if reader.selection.send_exempt else _withheld_pages(rules, reader.exempt_files)
     exempt = set() if reader.selection.send_exempt else _exempt_blocks(rules)
 
     starts = _ask_for_starts(reader, rules, {*withheld, *(page for _, at, _ in exempt for page, _ in at if page)})
@@ -118,8 +118,10 @@ def merge_model_reading(
     return _merge(rules, answers, kinds.uses, (*starts.diagnostics, *unanswered, *kinds.diagnostics))
 
 
-def _withheld_pages(rules: _Rules) -> set[int]:
+def _withheld_pages(rules: _Rules, exempt_files: Collection[str]) -> set[int]:
     """The pages of the papers that are confidential, or are under an item that may be exempt."""
+    if rules.pack.source.sha256 in exempt_files:
+        return {page.number for page in rules.split.layout.pages}
     closed = possibly_closed_items(rules.unchecked.labelled.front.agenda)
     pages: set[int] = set()
     for paper, own in rules.papers():
