@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from agendaparse.split.starts import outline_starts
 from tests.split.build import AGENDA, REPORT, document, page, split
 from tests.split.inner_papers import parse
 
@@ -85,6 +86,10 @@ def test_a_list_of_appendices_goes_on_under_a_subheading(second, expected):
 ENCLOSURES = {
     "the report that another body had": f"{top('The Harbour Budget', 'Audit Committee', '2 May 2030')}\n{ASKS}",
     "an assessment": f"# Equality Analysis\nTitle: Fees\nAuthor: Bo Elm\nDate: 2 May 2030\n# Summary\n{SENTENCE}",
+    "a statement": "# Section 25 Report of the Chief Finance Officer\n# 1. Introduction\n"
+    "This report gives my opinion of the estimates.\n# 2. Recommendation\nCouncil is asked to have regard to it.",
+    "an assessment that recommends": "# Equality Impact Assessment\nTitle: Fees\nLead officer: Bo Elm\n"
+    f"Date: 2 May 2030\n# Summary\n{SENTENCE}\n# Recommendations\nThe change should go ahead.",
     "a study": f"Subject: State of the Pier\nPrepared by: Quay Surveys Ltd\nDate: 2 May 2030\n# Summary\n{SENTENCE}\n"
     "# Recommendations\nThe piles should be replaced.",
 }
@@ -151,3 +156,66 @@ def test_several_pages_without_a_record_need_review(pages, needs_review):
 def test_an_addendum_to_a_report_is_a_report():
     pack = parse(f"# Addendum to Harbour Report 2030-31\n{SENTENCE}")
     assert [report.title for report in pack.reports] == ["Addendum to Harbour Report 2030-31"]
+
+
+@pytest.mark.parametrize(
+    ("first", "kind"), [("1. This report sets out the harbour budget for the year.", "report"), (SENTENCE, "other")]
+)
+def test_prose_without_a_title_page_is_a_report_if_it_says_so(first, kind):
+    paragraphs = [f"{number}. {SENTENCE} {SENTENCE} {SENTENCE}" for number in range(2, 6)]
+    text = "\n".join([first, *paragraphs, "# Financial Implications", f"6. {SENTENCE}"])
+    assert kinds(parse(text)) == [(kind, 1)]
+
+
+@pytest.mark.parametrize("last", ["Equality Impact Assessment", "Risk Assessment", "Legal Advice", "Executive Summary"])
+def test_a_file_that_is_named_like_a_heading_keeps_itself_and_those_before_it(last):
+    pages = [page(1, *AGENDA), page(2, *REPORT, item="1"), page(3, "The Survey", SENTENCE), page(4, last, SENTENCE)]
+    outline = [("Agenda", 0, 1), ("1 Flood Relief", 0, 2), ("The Survey", 1, 3), (last, 1, 4)]
+    assert [paper.first_page for paper in split(document(*pages, outline=outline), {}).papers[2:]] == [3, 4]
+
+
+def test_a_letterhead_above_the_title_of_a_file_is_no_text():
+    pages = [page(1, *AGENDA), page(2, *REPORT, item="1"), page(3, "Quay Surveys Ltd.", "The Survey", SENTENCE)]
+    outline = [("Agenda", 0, 1), ("1 Flood Relief", 0, 2), ("The Survey", 1, 3)]
+    assert split(document(*pages, outline=outline), {}).papers[-1].first_page == 3
+
+
+@pytest.mark.parametrize(
+    ("first", "bookmark", "texts", "is_paper"),
+    [
+        (REPORT, "2. The Survey", (SENTENCE, "2. The Survey"), False),
+        (REPORT, "The Survey", (SENTENCE, "The Survey"), False),
+        (REPORT, "The Survey", ("The Survey", SENTENCE), True),
+        (REPORT, "The Survey", (SENTENCE,), True),
+        (REPORT, "Lamp Posts", (SENTENCE, "Lamp Posts"), True),
+        (REPORT, "2. New Lamp Posts", (SENTENCE, "2. New Lamp Posts"), True),
+        (REPORT, "Appendix A", (SENTENCE, "Appendix A"), True),
+        ((SENTENCE,), "The Survey", (SENTENCE, "The Survey"), True),
+    ],
+)
+def test_a_bookmark_of_the_top_level_may_be_a_heading_of_a_report(first, bookmark, texts, is_paper):
+    outline = [("Agenda", 0, 1), ("1 Flood Relief", 0, 2), (bookmark, 0, 3)]
+    layout = document(page(1, *AGENDA), page(2, *first), page(3, *texts), outline=outline)
+    starts = outline_starts(layout, {"1": "Flood Relief", "2": "Lamp Posts"})
+    assert (3 in [start.page for start in starts]) == is_paper
+
+
+@pytest.mark.parametrize(("first", "pages"), [("1. Purpose of Report", []), ("1. Flood Relief", [1, 2, 3])])
+def test_the_numbered_bookmarks_of_a_stamped_report_are_no_items(first, pages):
+    outline = [(first, 0, 1), ("2. The Survey", 0, 2), ("3. Costs", 0, 3)]
+    layout = document(page(1, *REPORT, item="1"), page(2, "2. The Survey"), page(3, "3. Costs"), outline=outline)
+    assert [start.page for start in outline_starts(layout)] == pages
+
+
+@pytest.mark.parametrize(
+    ("sentence", "second", "count"),
+    [
+        (f"# Summary\n{SENTENCE}", f"# A Word from the Leader\n{SENTENCE}\n{ASKS}", 1),
+        ("This is a key decision because it affects two wards.", f"# The Harbour\n{SENTENCE}\n{ASKS}", 1),
+        (f"# Summary\n{SENTENCE}", f"# A Sound Wall\n{SENTENCE}", 2),
+        (ASKS, f"# A Sound Wall\n{SENTENCE}\n# Costs\n{SENTENCE}\n# Recommendations\nReplace the piles.", 2),
+    ],
+)
+def test_a_title_page_with_a_sentence_goes_on_to_its_recommendations(sentence, second, count):
+    first = f"{top()}\n{sentence}\n# Appendices\nAppendix 1 - Savings\nAppendix 2 - Fees"
+    assert len(parse(first, second).sections) == count

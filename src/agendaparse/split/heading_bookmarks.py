@@ -1,9 +1,10 @@
 """Tell the bookmarks of a paper's own headings from those of the files in a pack.
 
 A publishing system keeps the bookmarks of an item's first file, and puts them at the level of its further files.
+Files that were joined by hand may have them at the level of the items.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from agendaparse.document import Block, OutlineEntry, PageLayout
 from agendaparse.document.texts import blocks_in
@@ -13,6 +14,8 @@ from agendaparse.grammar.reports.headings import heading_kind, is_opening_headin
 from agendaparse.grammar.text import folded_words
 from agendaparse.split.pages import continuity
 from agendaparse.split.pages.first_pages import has_report_title_block, is_appendix
+
+_DOCUMENT_NOUNS = ("assessment", "analysis", "advice", "statement", "summary")  # "Risk Assessment" may be a file
 
 
 def without_headings(entries: Sequence[OutlineEntry], pages: Sequence[PageLayout]) -> list[OutlineEntry]:
@@ -37,15 +40,46 @@ def without_headings(entries: Sequence[OutlineEntry], pages: Sequence[PageLayout
     return files
 
 
+def is_outline_of_report(top: Sequence[OutlineEntry], pages: Sequence[PageLayout]) -> bool:
+    """Whether a file starts with a report's title block, and its first bookmark is a heading such as "1. Purpose"."""
+    return bool(pages) and has_report_title_block(pages[0]) and _is_usual_heading(_without_number(top[0].title))
+
+
+def without_top_headings(
+    entries: Sequence[OutlineEntry], pages: Sequence[PageLayout], is_listed: Callable[[str], bool]
+) -> Iterator[OutlineEntry]:
+    """The bookmarks without those of the top level that lead into the text of a report.
+
+    Items may share a page or number their paragraphs on, so a title that the agenda lists is never a heading.
+    """
+    by_number = {page.number: page for page in pages}
+    is_in_report = False
+    for entry in entries:
+        page = by_number.get(entry.page or 0)
+        before = by_number.get((entry.page or 0) - 1)
+        if entry.level == 0:
+            title = entry.title.strip()
+            if is_in_report and page and before and not is_listed(title) and _is_inside_text(title, page, before):
+                continue
+            is_in_report = page is not None and has_report_title_block(page)
+        yield entry
+
+
+def _is_inside_text(title: str, page: PageLayout, before: PageLayout) -> bool:
+    """Whether a title is printed below a sentence, or above paragraphs whose numbers go on from the page before."""
+    above = _blocks_above(title, page)
+    if above is None or names_appendix(title) or has_report_title_block(page):
+        return False
+    return _has_sentence(above) or continuity.part_number_continues(before, page)
+
+
 def _is_heading(title: str, page: PageLayout, before: PageLayout) -> bool | None:
     """Whether a bookmark leads to a heading, and not to the first page of a file; None if its page does not show it."""
-    label = parse_label(title)
-    words = title[label.end :] if label else title
-    if label and heading_kind(words) not in (None, "topic"):
+    words = _without_number(title)
+    if words != title and heading_kind(words) not in (None, "topic"):
         return True  # "9. Background Documents"
-    blocks = list(blocks_in(page.items))
-    at = next((index for index, block in enumerate(blocks) if _prints(block, title, words)), None)
-    if at is None or is_appendix([page], None) or continuity.own_number(page) == 1:
+    above = _blocks_above(title, page)
+    if above is None or is_appendix([page], None) or continuity.own_number(page) == 1:
         return False
     if _goes_on(page, before):
         return True
@@ -53,9 +87,29 @@ def _is_heading(title: str, page: PageLayout, before: PageLayout) -> bool | None
         return False
     if continuity.has_other_typeface(page, before):
         return False
-    is_below_text = any(block.text.endswith(".") for block in blocks[:at])
-    is_usual = is_opening_heading(words) or heading_kind(words) not in (None, "topic")
-    return True if is_below_text or is_usual else None
+    may_name_file = words.casefold().endswith(_DOCUMENT_NOUNS)
+    return True if _has_sentence(above) or (_is_usual_heading(words) and not may_name_file) else None
+
+
+def _without_number(title: str) -> str:
+    label = parse_label(title)
+    return title[label.end :] if label else title
+
+
+def _is_usual_heading(words: str) -> bool:
+    return is_opening_heading(words) or heading_kind(words) not in (None, "topic")
+
+
+def _blocks_above(title: str, page: PageLayout) -> list[Block] | None:
+    """The blocks of a page above a bookmark's title; None if the page does not print it."""
+    blocks = list(blocks_in(page.items))
+    words = _without_number(title)
+    return next((blocks[:index] for index, block in enumerate(blocks) if _prints(block, title, words)), None)
+
+
+def _has_sentence(blocks: Sequence[Block]) -> bool:
+    """Whether some blocks are running text. A letterhead may have a full stop too: "Quay Surveys Ltd."."""
+    return any(block.text.endswith(".") and block.word_count >= continuity.SENTENCE_WORDS for block in blocks)
 
 
 def _prints(block: Block, title: str, words: str) -> bool:

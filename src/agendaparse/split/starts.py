@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from functools import partial
 from typing import Literal
 
 from agendaparse.document import Block, DocumentLayout, OutlineEntry, PageLayout
@@ -13,7 +14,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.section import SectionKind
 from agendaparse.models.typed_queries import number_key
-from agendaparse.split.heading_bookmarks import without_headings
+from agendaparse.split.heading_bookmarks import is_outline_of_report, without_headings, without_top_headings
 from agendaparse.split.paging import Paging
 from agendaparse.split.signals import THRESHOLD, Signal, score
 
@@ -124,7 +125,19 @@ def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = No
     known = {fold(title) for title in (titles or {}).values()}
     if not _is_pack_outline(top, layout, known):
         return
+    if titles:
+        entries = list(without_top_headings(entries, layout.pages, partial(_is_listed, titles)))
     yield from _bookmark_starts(without_headings(entries, layout.pages), titles or {}, counts_files=_counts_files(top))
+
+
+def _is_listed(titles: Mapping[str, str], bookmark: str) -> bool:
+    """Whether the agenda lists a bookmark's title, or has some of its words in the item of the same number."""
+    item, title = _item_and_title(bookmark, titles, counts_files=False)
+    words = subject_words(title)
+    return any(
+        fold(listed) == fold(title) or (number_key(number) == number_key(item or "") and words & subject_words(listed))
+        for number, listed in titles.items()
+    )
 
 
 def _counts_files(top: Sequence[OutlineEntry]) -> bool:
@@ -193,6 +206,8 @@ def _is_pack_outline(top: Sequence[OutlineEntry], layout: DocumentLayout, known:
         return True
     if 2 * len({entry.page for entry in top}) <= len(top):
         return False  # several to a page, so they are the headings of one paper
+    if is_outline_of_report(top, layout.pages):
+        return False
     lists_files = (
         len(top) > 2 and len(titles[0].split()) <= MAX_FILE_NAME_WORDS and _AGENDA_FILE.match(titles[0]) is not None
     )

@@ -200,6 +200,8 @@ def _is_attached_report(
         return True
     if cover.is_alone and cover.appendices and not _asks_committee(own):
         return True  # an appendix may be many documents, so the report's list does not count them
+    if cover.is_alone and position.is_awaited and own.title_block.committee is None:
+        return True  # the list may have another name for it
     if _is_separate_report(paper, own, report, cover.item_title):
         return False
     return _is_attached_by_position(own, report, position)
