@@ -5,8 +5,10 @@ import datetime as dt
 import pytest
 
 from agendaparse.document import Cell, Table
+from agendaparse.extractors.reports.title_block.fragments import fragments_of
+from agendaparse.extractors.reports.title_block.positions import join_wrapped_labels
 from tests.extractors.reports.build import heading, para, report, report_of
-from tests.layout.build import layout_pages, page, run
+from tests.layout.build import layout_pages, page, rule, run, vertical_rule
 
 TITLE = "Harbour Budget"
 TOP = ("*Report title | Harbour Budget", "*Committee | Cabinet", "*Wards | All")
@@ -33,11 +35,11 @@ def read(*rows):
     return report_of([grid(*TOP, *rows), *BODY])
 
 
-def drawn(*rows):
+def drawn(*rows, leading=14):
     """The report of rows of (x, text) without a grid; "*" marks bold text."""
     lines = [*rows, [], [(72, "*1. Background")], [], [(72, "1.1 The channel was last dredged in 2019.")]]
     runs = [
-        run(text.removeprefix("*"), x, 80 + 14 * index, bold=text.startswith("*"))
+        run(text.removeprefix("*"), x, 80 + leading * index, bold=text.startswith("*"))
         for index, row in enumerate(lines)
         for x, text in row
     ]
@@ -201,3 +203,70 @@ def test_the_lines_of_one_paragraph_are_entries_if_they_start_with_codes():
 def test_a_notice_of_decision_recommends_nothing():
     found = report("# Notice of Decision\n# The Anchor\n# Decision\nThat the application for a licence be refused.")
     assert (found.decision, found.recommendations) == ("That the application for a licence be refused.", ())
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        (["*Urgent key decision? | No", "*Is this a key decision? | Yes"], True),
+        (["*Key decision included in the Forward Plan? | No", "*Decision type | Key"], True),
+        (["*Is this a key decision on the Forward Plan? | No"], False),
+        (["*Decision type: | *Forward plan:", "*Key | *No"], True),
+    ],
+)
+def test_the_answer_to_a_neighbouring_question_does_not_reverse_a_key_decision(rows, expected):
+    assert read(*rows).key_decision is expected
+
+
+@pytest.mark.parametrize(
+    ("row", "expected"),
+    [
+        ("*Use class | Private dwelling", None),
+        ("*Road classification | Restricted byway", None),
+        ("*Class | Part 1", False),
+        ("*Classification | Part exempt: no appendices are public", True),
+    ],
+)
+def test_only_the_class_of_the_paper_says_whether_it_is_exempt(row, expected):
+    assert read(row).exempt is expected
+
+
+@pytest.mark.parametrize("label", ["Title of this report", "Full report title"])
+def test_an_unfamiliar_label_of_the_title_is_not_the_title(label):
+    rows = [("Committee", "Cabinet"), ("Date", "4 June 2030"), ("Report of", "Director of Place"), (label, TITLE)]
+    runs = [
+        run(text, (72, 260)[at], 84 + 22 * n, bold=not at) for n, row in enumerate(rows) for at, text in enumerate(row)
+    ]
+    rules = [*(rule(66, 520, 78 + 22 * n) for n in range(5)), *(vertical_rule(x, 78, 166) for x in (66, 254, 520))]
+    found = report_of([*layout_pages(page(runs, shapes=rules))[0].items, *BODY])
+    assert (found.title, found.author) == (TITLE, "Director of Place")
+
+
+def test_a_list_of_appendices_under_its_heading_on_the_title_page_is_whole():
+    entries = ["Appendix 1 - Savings", "Appendix 2 - Fees", "Appendix 3 - Map"]
+    rows = [[(72, "*Title:"), (220, TITLE)], [(72, "*Committee:"), (220, "Cabinet")], [], [(72, "*Appendices")]]
+    assert list(drawn(*rows, *([(72, entry)] for entry in entries), leading=21).appendices) == entries
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        (["Director of Place", "Harbours Directorate", "jo.fir@example.org"], "Jo Fir Director of Place"),
+        (["Director", "Harbours Directorate"], "Jo Fir Director Harbours Directorate"),
+        (["Head of Finance for the", "Harbours Directorate"], "Jo Fir Head of Finance for the Harbours Directorate"),
+    ],
+)
+def test_the_directorate_under_a_whole_job_title_is_not_the_author(lines, expected):
+    rows = [[(72, "*Title:"), (220, TITLE)], [(72, "*Report author:"), (220, "Jo Fir")]]
+    assert drawn(*rows, *([(220, line)] for line in lines)).author == expected
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "is_one"),
+    [("Author and", "Date", True), ("Date agreed with", "Cabinet Member", True), ("Report to", "Date", False)],
+)
+def test_an_unfinished_label_takes_the_next_line_although_that_is_a_label_too(first, second, is_one):
+    runs = [run(first, 72, 80, bold=True), run("Jo Fir", 260, 80), run(second, 72, 94, bold=True)]
+    runs.append(run("4 June 2030", 260, 94))
+    fragments = join_wrapped_labels(fragments_of(layout_pages(page(runs))[0].items))
+    assert (f"{first} {second}" in [fragment.text for fragment in fragments]) == is_one

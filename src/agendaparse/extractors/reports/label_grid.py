@@ -11,7 +11,7 @@ from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.names.parse import is_job_title, names_somebody
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import item_stamp
-from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
+from agendaparse.grammar.reports.answers import KEY_TYPES, is_option, read_key_decision_line
 from agendaparse.grammar.reports.field_lines import has_answer, has_typical_value
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading, read_heading
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS, Field
@@ -117,6 +117,7 @@ class _LabelGrid:
             return True  # the answer "Non-key" reads like a label itself
         if len(cells) == 1 and _runs_into_post(labels[0], below[0][0].text):
             return True
+        below = [cell for cell in below if len(cells) == 1 or fold(cell[0].text) not in KEY_TYPES]  # "Key" is a value
         return not any(label.known for cell in below if (label := self._cell_label(cell) or self._label(cell[0])))
 
     def read_row(self, cells: Cells) -> None:

@@ -8,7 +8,7 @@ from agendaparse.grammar.reports.labels import LabelText, field_of_label
 from agendaparse.grammar.text import fold
 
 _MAX_TYPE_WORDS = 3  # "For Key Decision"
-_TYPES = {"key": True, "non-key": False, "non key": False}
+KEY_TYPES = {"key": True, "non-key": False, "non key": False}
 
 # Tick boxes. Every kind is first converted to ☒ or ☐; the characters from U+F000 are Wingdings.
 _TICKED = "☑✓✔√✗✘⊠\uf078\uf0fb\uf0fc\uf0fd\uf0fe"
@@ -174,8 +174,8 @@ def read_key_decision(label: str, value: str) -> bool | None:
         return None
     if _KEY_NUMBER.match(line):
         return True
-    if field in ("reference", "other") and "decision" in label.casefold() and fold(value) in _TYPES:
-        return _TYPES[fold(value)]  # "Decision category: Key", "Key decision no: Non-key"
+    if field in ("reference", "other") and "decision" in label.casefold() and fold(value) in KEY_TYPES:
+        return KEY_TYPES[fold(value)]  # "Decision category: Key", "Key decision no: Non-key"
     by_type = _key_by_type(field, label, value)
     return states_key_decision(value) if by_type is None else by_type
 

@@ -21,9 +21,9 @@ _NOT_NOUNS = ("ed", "ing", "ly")  # the endings of "wards directly affected"
 _NOUNS_WITH_THOSE = frozenset(("meeting", "heading", "hearing", "assembly"))
 _MEETING = frozenset(("meeting", "decision", "considered", "hearing", *words_of(" ".join(BODY_NOUNS))))
 _OTHER_EVENTS = frozenset(
-    """call deadline despatch effect effective expiry first implementation implemented issue issued last next notice
-    notified original plan previous publication published received review reviewed sent signed submitted target
-    validated""".split()
+    """agreed approved briefed briefing call cleared consultation consulted deadline despatch effect effective expiry
+    first implementation implemented issue issued last next notice notified original plan previous publication
+    published received review reviewed sent signed submitted target validated""".split()
 )
 _EXEMPTION = frozenset(("exempt", "confidential", "restricted"))
 
@@ -35,7 +35,7 @@ _MAIN_WORDS: tuple[tuple[Field, str, str], ...] = (
     ("title", "title subject", "report paper item"),
     ("committee", "maker taker body", "decision"),
     ("portfolio_holder", "member holder", "cabinet executive portfolio"),
-    ("classification", "classification class", ""),
+    ("classification", "classification class", "report paper item document decision information security access"),
     ("classification", "access", "information"),
     ("appendices", "appendix appendices attachment enclosure", ""),
     ("background_papers", "paper document", "background"),
@@ -52,7 +52,7 @@ def main_word_field(label: str) -> Field | None:
         return None
     main = phrase[-1]
     if "key" in phrase and main in ("key", "decision"):
-        return "key_decision"
+        return None if "urgent" in phrase else "key_decision"  # a key decision need not be an urgent one
     if words[0] in _AUXILIARIES:
         return None  # "Are any wards affected?" has a yes or no, and not the wards
     if "date" in (phrase[0], main) or (main.isdecimal() and "date" in phrase):  # "Panel meeting date 2030/31"
@@ -61,6 +61,8 @@ def main_word_field(label: str) -> Field | None:
     if phrase == ("ward",):
         return "wards"  # but "Quay Ward" is a name
     field, needed = _BY_MAIN_WORD.get(main, (None, ()))
+    if phrase in (words_of("class"), words_of("classification")) and "of" not in words:
+        return field  # but "Use class" is about something else
     if needed and set(words).isdisjoint(needed):
         return None
     return None if field == "appendices" and not _EXEMPTION.isdisjoint(words) else field

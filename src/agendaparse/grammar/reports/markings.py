@@ -74,7 +74,7 @@ _EMPTY_PROMPT = regex.compile(
       \b(?:exempt\ (?:under\ )?)? (?:grounds?|reasons?|paragraphs?|category|if)\b
       [^:?.]{{0,160}} [:?] \s* (?:{NOTHING}\b|\W*$)                                                   # Grounds: N/A
     | [\[(] (?:{_OPEN}) \ ?/\ ? (?:{_CLOSED}) [\])]                                                   # [Public/Exempt]
-    | (?<=\s) (?:{_CLOSED}) [\w ]{{0,20}} [:?] \s* (?:{NOTHING}|no)\b                               # Exempt: No
+    | (?<=\s) (?:{_CLOSED}) [\w ]{{0,20}} [:?] \s* (?:{NOTHING}|no)\b (?!\ (?-i:\p{{Ll}}))          # Exempt: No
     """,
     regex.IX,
 )

@@ -24,6 +24,8 @@ _POST_IN_LABEL = regex.compile(rf"{REPORT_OF} (?P<post>\w+ \w+)", regex.I)  # "R
 _DIRECTOR = regex.compile(r"\b(?:directors?|chief executive)\b(?!['’])", regex.IGNORECASE)
 _APPROVED_BY = regex.compile(r"\b(?:authori[sz]ed|approved|cleared|signed off|sponsored) by$|\blead$", regex.IGNORECASE)
 _NOT_RESPONSIBLE = regex.compile(r"contact|consult|comment|legal|monitoring|151|^financ", regex.IGNORECASE)
+_DIRECTORATE = regex.compile(r"[\w ,&]+ (?:Directorate|Department)")
+_WHOLE_POST = regex.compile(r" (?:of|for) \w")  # "Director of Place", unlike "Director" above its directorate
 _PASSIVE_VERB = regex.compile(r"\bbe (?P<verb>\w+)|\b(?P<verb>taken\b|made\b|\w{3,20}ed$)", regex.IGNORECASE)
 
 
@@ -100,13 +102,22 @@ def _with_authors_separated(entry: LabelledValue) -> str:
     """The value of a label, with a semicolon before each printed line that starts another author."""
     lines = entry.printed_lines
     authors: list[str] = []
-    rest = entry.value
+    rest = _without_department(entry)
     for index, line in enumerate(lines[1:], 1):
         author, found, after = rest.partition(f" {line}")
         if found and _starts_author(author, _before_contact_details(line), " ".join(lines[index + 1 : index + 2])):
             authors.append(_before_contact_details(author).rstrip(";"))
             rest = line + after
     return "; ".join([*authors, rest])
+
+
+def _without_department(entry: LabelledValue) -> str:
+    """A value without a last line such as "Place Directorate", if the job title above it is whole."""
+    lines = [line for line in entry.printed_lines if not find_details(line)]
+    if len(lines) < 2 or not _DIRECTORATE.fullmatch(lines[-1]):
+        return entry.value
+    is_whole_post = _WHOLE_POST.search(lines[-2]) is not None and not ends_mid_phrase(lines[-2])
+    return entry.value.replace(f" {lines[-1]}", "") if is_whole_post else entry.value
 
 
 def _starts_author(above: str, line: str, below: str) -> bool:

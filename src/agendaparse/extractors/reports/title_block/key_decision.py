@@ -19,7 +19,7 @@ from agendaparse.grammar.text import fold
 
 def find_key_decision(segments: Segmentation) -> bool | None:
     """The answer after a label; failing that, a line such as "Key Decision No. 7/24"; failing that, the body."""
-    entries = sorted(segments.labels, key=lambda entry: (entry.kind != "key_decision", _may_label_number(entry)))
+    entries = sorted(segments.labels, key=_rank)
     answers = (
         *map(_answer_of, entries),
         *(read_key_decision("", line.text) for line in segments.unlabelled),
@@ -46,6 +46,12 @@ def _answer_of(entry: LabelledValue) -> bool | None:
         return None  # a box may be in another paragraph than its words
     answers = {read_key_decision(entry.label, text) for text in entry.texts if is_option(text)}
     return answers.pop() if len(answers) == 1 else None
+
+
+def _rank(entry: LabelledValue) -> tuple[bool, bool, bool]:
+    """The order in which to trust labels. The "No" after "Key decision on the Forward Plan?" may deny only the plan."""
+    denies_plan = "plan" in words_of(entry.label) and parse_yes_no(entry.value) is False
+    return denies_plan, entry.kind != "key_decision", _may_label_number(entry)
 
 
 def _may_label_number(entry: LabelledValue) -> bool:

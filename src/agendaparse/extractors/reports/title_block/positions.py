@@ -17,10 +17,12 @@ from agendaparse.extractors.reports.title_block.fragments import ALIGNMENT_PT, F
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
+from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, field_of_label, label_field, read_label, read_unknown_label
+from agendaparse.grammar.reports.paper_lists import starts_entry
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import fold
@@ -324,7 +326,8 @@ def _take_below(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragment
             continue
         if fragment in labels or box.top - max(bottom, last.box.bottom) > _MAX_VALUE_GAP * last.size:
             break
-        if pair.values and not (last.wraps_to(fragment) and last.bold == fragment.bold):
+        is_entry = pair.label.field == "appendices" and (starts_entry(fragment.text) or parse_label(fragment.text))
+        if pair.values and not (is_entry or (last.wraps_to(fragment) and last.bold == fragment.bold)):
             break
         pair.values.append(last := fragment)
 

@@ -108,8 +108,9 @@ def _count_repeated(entries: Sequence[LabelledValue]) -> int:
 
 
 def _has_unknown_label(entry: LabelledValue) -> bool:
+    """Whether a label is unfamiliar, and its main word does not make it that of the title, committee or date."""
     label = entry.label_block.field_label
-    return label is not None and not label.known
+    return label is not None and not label.known and label.field not in _MAIN_FIELDS
 
 
 def _starts_with_council(block: Block) -> bool:
