@@ -73,6 +73,12 @@ def adviser_of(heading: str) -> Literal["finance", "law"] | None:
     return "law" if first in _LAW else None
 
 
+def is_about_finance(heading: str) -> bool:
+    """Whether a heading has finance as a subject, and names no officer: "Financial and Design Considerations"."""
+    words = words_of(heading)
+    return not _FINANCE.isdisjoint(words) and _ADVISERS.isdisjoint(words)
+
+
 def _noun_phrases(heading: str) -> list[list[str]]:
     """The words of each phrase before the first preposition, without a participle at its end: "Papers used"."""
     if len(heading) > _MAX_CHARS:
