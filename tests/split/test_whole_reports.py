@@ -47,6 +47,12 @@ def test_minutes_that_start_with_a_recommendation_stay_minutes():
     assert [section.kind for section in agendaparse.parse_text(text.replace("\n", "\n\n")).sections] == ["minutes"]
 
 
+def test_minutes_that_start_with_the_apologies_stay_minutes():
+    head = "# Minutes of the Cabinet\nDate: 4 June 2030\nCommittee: Cabinet\nSubject: Harbour\nAuthor: Clerk"
+    business = f"# 1. Apologies\nNone were received.\n# 2. Harbour\n{SENTENCE}\n{ASKS}\nRESOLVED that it be done."
+    assert kinds(parse(f"{head}\n{business}\nThe meeting closed at 8pm.")) == [("minutes", 1)]
+
+
 @pytest.mark.parametrize("title", ["Harbour Budget", "Forward Plan of Key Decisions"])
 def test_a_report_with_a_dated_table_is_no_work_plan(title):
     rows = "\n".join(f"| Berth {n} lease | Cabinet | {n} July 2030 | Jo Fir |" for n in range(1, 25))

@@ -12,6 +12,7 @@ from agendaparse.document import RoleName, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.label_features import without_number
 from agendaparse.grammar.reports.labels import line_field
@@ -72,7 +73,8 @@ def has_full_title_block(report: ReportStructure | None) -> bool:
 def is_whole_report(report: ReportStructure | None) -> bool:
     """Whether a paper starts with a report's title block and goes on to recommend something, whatever else it holds.
 
-    Minutes may have both, but list those present first. So may a forward plan, which has a form for each decision.
+    Minutes may have both, but start with those present or the apologies. So may a forward plan, which has a form for
+    each decision.
     """
     if report is None or not report.recommendations:
         return False
@@ -82,6 +84,9 @@ def is_whole_report(report: ReportStructure | None) -> bool:
         return False
     above = takewhile(lambda line: not line.has_role(RoleName.SECTION_HEADING), report.blocks)
     if any(starts_present_list(line.text) for line in above):
+        return False
+    first_heading = next((line.text for line in report.blocks if line.has_role(RoleName.SECTION_HEADING)), "")
+    if has_cue(first_heading, "apologies"):
         return False
     return sum(line_field(line.text) == "title" for line in report.blocks) <= MAX_TITLE_LABELS
 
