@@ -59,8 +59,19 @@ def _wrapped_entries(cell: Cell, levels: Sequence[Line]) -> list[list[Line]]:
         if count <= 1 and len(cell.blocks) > 1:
             entries.append(list(block.lines))
         else:
-            entries += group_consecutive(block.lines, lambda entry, line: _is_wrapped(entry[-1].text, line.text))
+            entries += group_consecutive(block.lines, lambda entry, line: _runs_on(entry[-1], line, cell))
     return entries
+
+
+def _runs_on(line: Line, below: Line, cell: Cell) -> bool:
+    """Whether the next line of a paragraph continues an entry, by its words or because they had no room above."""
+    if _is_wrapped(line.text, below.text):
+        return True
+    if cell.box is None or " " not in line.text or not below.text:
+        return False
+    first_word = below.box.width * (len(below.text.split()[0]) + 1) / len(below.text)
+    padding = line.box.x0 - cell.box.x0
+    return padding < line.box.height and line.box.x1 + first_word > cell.box.x1 - padding
 
 
 def _printed_lines(cell: Cell) -> list[Line]:
