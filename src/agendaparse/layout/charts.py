@@ -1,6 +1,7 @@
 """Find the charts that are drawn on a page, whose titles look like headings and whose scales like tables."""
 
 import re
+from bisect import bisect
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from math import isclose
@@ -62,6 +63,7 @@ def plot_areas(page: Page) -> list[Box]:
         return []
     numbers = _ticks(page.runs)
     areas = [area for scale in _sideways_scales(numbers) if (area := _plot_along(scale, page.shapes))]
+    areas += _figures_after_bars(numbers, page.shapes)
     for scale in _scales(numbers):
         ticks = [run.box for run in page.runs if _is_inside(run.box, scale)]
         beside = [shape for shape in page.shapes if shape.box.x0 >= scale.x1 and shape.box.overlap_y(scale) > 0]
@@ -86,6 +88,27 @@ def _plot_along(scale: Sequence[Box], shapes: Sequence[Shape]) -> Box | None:
     if not any(_bars(bars)):
         return None
     return area._replace(x1=scale[-1].mid_x + second.mid_x - zero.mid_x)  # a bar's figure may be past the last tick
+
+
+def _figures_after_bars(numbers: Sequence[_Tick], shapes: Sequence[Shape]) -> Iterator[Box]:
+    """The figures at the ends of sideways bars, which need no scale. Bars between the rules of a table are its own."""
+    baselines = [run.baseline for run, _ in numbers]
+    fills = (shape.box for shape in shapes if shape.kind == "area")
+    for bars in group_by(fills, lambda box: round(box.x0)).values():
+        if len({round(bar.x1) for bar in bars}) < MIN_BARS:
+            continue
+        figures = [
+            run.box
+            for bar in bars
+            for run, _ in numbers[bisect(baselines, bar.top) : bisect(baselines, bar.bottom + ALIGNED_PT)]
+            if 0 < run.box.x0 - bar.x1 < run.box.height
+        ]
+        if len({round(box.x0 / ALIGNED_PT) for box in figures}) < MIN_BARS:
+            continue
+        area = Box.around(figures)
+        rules = (shape.box for shape in shapes if shape.kind == "rule" and area.top < shape.box.top < area.bottom)
+        if not any(rule.overlap_x(area) > rule.height for rule in rules):
+            yield from figures
 
 
 def _may_frame_chart(shape: Shape, page: Page) -> bool:

@@ -4,6 +4,7 @@ import pytest
 
 from agendaparse.document import Tag
 from agendaparse.extractors.common.printed_tables import read_printed
+from agendaparse.layout.charts import plot_areas
 from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tables.unread_grids import unread_grids
 from tests.layout.tables.build import BOLD, XS, YS, Canvas, Tagger
@@ -24,6 +25,7 @@ def drawn(sheet, lines="gridlines"):
         ("*Service|Budget|Forecast\n|£m over plan|£m over plan", "Service|Budget £m over plan|Forecast £m over plan"),
         ("*Service|Budget|Forecast\n*||£m net of grants", "Service|Budget|Forecast £m net of grants"),
         ("*Service|Budget|Forecast\n|£ p|£ p", "Service|Budget £ p|Forecast £ p"),
+        ("*|31.3.31|31.3.32\n*|Actual|Plan\n*|£m|£m", "|31.3.31 Actual £m|31.3.32 Plan £m"),
         ("*|Budget|", "|Budget|"),
         ("*Service||", "Service||"),
     ],
@@ -235,7 +237,28 @@ def test_rising_figures_are_a_scale_if_bars_start_at_their_zero(zero, count):
     for n, (label, value) in enumerate([("Tolls", 120), ("Fuel", 340), ("Rents", 220), ("Fees", 410)]):
         canvas.area(150, 105 + 30 * n, 150 + 0.6 * value, 125 + 30 * n, 0x808080)
         canvas.write(110, 118 + 30 * n, label)
-        canvas.write(154 + 0.6 * value, 118 + 30 * n, str(value))
+        canvas.write(150 + 0.3 * value, 118 + 30 * n, str(value))
     pack = parse_pages([canvas])
     assert len(tables_of(pack)) == count
     assert "table-not-read" not in [d.code for d in pack.diagnostics]
+
+
+@pytest.mark.parametrize("is_ruled", [False, True])
+def test_figures_at_the_ends_of_bars_are_no_table_unless_their_rows_are_ruled(is_ruled):
+    canvas = Canvas().grid([100, 148, 300], range(100, 221, 30)) if is_ruled else Canvas()
+    for n, (label, value) in enumerate([("Tolls", 24), ("Fuel", 18), ("Rents", 22), ("Fees", 15)]):
+        canvas.area(150, 105 + 30 * n, 150 + 2 * value, 125 + 30 * n, 0x808080)
+        canvas.write(110, 118 + 30 * n, label)
+        canvas.write(154 + 2 * value, 118 + 30 * n, f"{value}%")
+    if is_ruled:
+        assert plot_areas(canvas.page) == []
+    else:
+        assert tables_of(parse_pages([canvas])) == []
+
+
+def test_a_label_that_fills_its_cell_is_not_parted_between_two_figures():
+    tagger = Tagger(canvas := Canvas().grid(XS, YS))
+    tag = tagger.table([["Scheme", "Budget", "Spent"], ["North Quay Harbour", "5.2", "5.6"], ["Parks", "0.9", "1.0"]])
+    for cell, text, x in zip(tag.children[1].children, ["Lights", "1.3"], XS, strict=False):
+        cell.children[0].children.append(tagger.write(text, x + 5, 157))
+    assert tables_of(parse_pages([canvas], [tag]))[0][1].startswith("North Quay Harbour Lights|")
