@@ -47,6 +47,10 @@ def paragraph_for_each_cell(leaves):
     return [Tag("P", [leaf]) for row in leaves for leaf in row]
 
 
+def last_row_in_another_paragraph(leaves):
+    return [*one_paragraph(leaves[:-1]), *one_paragraph(leaves[-1:])]
+
+
 def in_a_frame(leaves):
     return [table([[cell(), cell()], [Tag("TD", right_tags(leaves), colspan=2)]])]
 
@@ -94,7 +98,7 @@ def labels_of_the_next_row(leaves):
 WRONG_TAGS = [
     one_paragraph, figure, paragraph_for_each_row, in_a_frame, beside_a_number, two_figures_in_a_cell,
     label_and_figure_in_a_cell, two_rows_in_one, labels_as_paragraphs, labels_as_another_table, labels_without_tags,
-    labels_of_the_next_row,
+    labels_of_the_next_row, last_row_in_another_paragraph,
 ]  # fmt: skip
 
 

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Box, Run
 from agendaparse.layout.aligned_tables.numeric import find_numeric_tables
-from agendaparse.layout.lines import text_of
+from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure
 from agendaparse.layout.tables.grid import RuledGrid
@@ -194,6 +194,25 @@ def _shares_tag(cells: Sequence[Sequence[Run]], owners: Mapping[int, Block]) -> 
     return len({id(owners[id(runs[0])]) for runs in cells}) < len(cells)
 
 
-def has_columns_of_figures(block: Block) -> bool:
+def paragraphs_in_columns(blocks: Sequence[Block]) -> list[Block]:
+    """The paragraphs that hold a table without rules, and those that are further rows of it, such as its totals."""
+    found = list(filter(_has_columns_of_figures, blocks))
+    pages = {line.page for block in found for line in block.lines}
+    if not pages:
+        return []
+    held = {id(run) for block in found for line in block.lines for run in line.runs}
+    runs = ((line.page, run) for block in blocks for line in block.lines if line.page in pages for run in line.runs)
+    tables = (
+        table for page, on_page in group_pairs(runs).items() for table in find_numeric_tables(lines_of(on_page, page))
+    )
+    for table in tables:
+        if not held.isdisjoint(map(id, table.runs)):
+            held.update(map(id, table.runs))
+    return [
+        block for block in blocks if block.lines and all(id(run) in held for line in block.lines for run in line.runs)
+    ]
+
+
+def _has_columns_of_figures(block: Block) -> bool:
     """Whether what is tagged as one paragraph holds a table without rules."""
     return sum(len(line.segments) > 1 for line in block.lines) >= MIN_ROWS and bool(find_numeric_tables(block.lines))
