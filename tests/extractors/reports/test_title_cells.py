@@ -270,3 +270,12 @@ def test_an_unfinished_label_takes_the_next_line_although_that_is_a_label_too(fi
     runs.append(run("4 June 2030", 260, 94))
     fragments = join_wrapped_labels(fragments_of(layout_pages(page(runs))[0].items))
     assert (f"{first} {second}" in [fragment.text for fragment in fragments]) == is_one
+
+
+def test_an_address_that_is_level_with_the_label_of_the_telephone_is_not_its_value():
+    left = [("Subject:", 84), ("Awdur yr Adroddiad / Report", 106), ("Author:", 119), ("Tel:", 136), ("Email:", 152)]
+    right = [(TITLE, 84), ("Jo Fir", 106), ("01632 960001", 122), ("jo.fir@example.org", 139)]
+    runs = [*(run(text, 72, y, bold=True) for text, y in left), *(run(text, 260, y) for text, y in right)]
+    rules = [*(rule(66, 520, y) for y in (78, 100, 170)), *(vertical_rule(x, 78, 170) for x in (66, 254, 520))]
+    header = report_of([*layout_pages(page(runs, shapes=rules))[0].items, *BODY]).header
+    assert "@" not in header.get("Tel", "")

@@ -138,6 +138,8 @@ def _fits(entry: LabelledValue) -> bool:
         return False
     if entry.kind == "date":
         return bool(find_dates(value)) or any(map(str.isdecimal, value))
+    if entry.kind == "telephone":
+        return "@" not in value or any(map(str.isdecimal, value))
     if entry.kind == "committee":
         return read_decision_maker(value) is not None
     if entry.kind == "key_decision":
