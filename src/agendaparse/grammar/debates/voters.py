@@ -28,6 +28,9 @@ OFFICE = rf"(?:[Tt]he\s+)?(?P<office>(?P<vice>{VICE}|{VICE.lower()})?(?:{_PRESID
 OFFICE_STEMS: tuple[str, ...] = stems_of([*CHAIR_WORDS, "mayor", "provost", "leader"])
 """One of these is in every office, in lower case: a cheap test before the pattern."""
 
+NO_VOTERS = ("none", "nil", "0")
+"""What a side has in place of names, in lower case."""
+
 TITLE_ONLY: regex.Pattern[str] = regex.compile(rf"{ANY_CLLR}\W*", regex.IGNORECASE)
 """A title above or beside the names of a side: "Councillors"."""
 

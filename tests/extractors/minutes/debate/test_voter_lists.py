@@ -149,3 +149,18 @@ def test_other_words_among_the_attendees_are_nobody(other):
 def test_surnames_that_typed_columns_run_together_are_separated():
     item, _ = typed_minute(f"{MOTION}For (4):\nAsh Elm Pine\nTeak\nAgainst:\nFir Oak")
     assert voters(item.motions[0]) == [["Ash", "Elm", "Pine", "Teak"], ["Fir", "Oak"]]
+
+
+@pytest.mark.parametrize("noes", [[(72, "Against:"), (160, "Nil")], [(72, "Against:"), (160, "Councillors:"), (255, "None")]])  # fmt: skip
+def test_nil_beside_a_side_is_its_count(noes):
+    item = printed(*columns(AYES, label="For:"), "", noes, "", "The motion was carried.").minutes[0].items[-1]
+    assert voters(item.motions[0]) == [AYES, []]
+    assert item.motions[0].vote.noes.count == 0
+    assert all(text in " ".join(paragraph.text for paragraph in item.paragraphs) for _, text in noes)
+
+
+def test_no_above_a_column_of_numbers_starts_no_vote():
+    header = [(72, "No"), (120, "Name"), (255, "Address of Premises"), (400, "Hours of Opening")]
+    row = [(72, "1"), (120, "Quay Cafe"), (255, "4 Weir Road"), (400, "From 9am to 5pm")]
+    item = printed("The motion was carried.", "", header, "", row).minutes[0].items[-1]
+    assert not [paragraph for paragraph in item.paragraphs if ";" in paragraph.text]

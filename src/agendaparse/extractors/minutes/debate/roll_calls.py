@@ -23,6 +23,7 @@ from agendaparse.grammar.debates.roll_calls import (
     parse_side,
 )
 from agendaparse.grammar.debates.voters import (
+    NO_VOTERS,
     TITLE_ONLY,
     find_listed_voters,
     find_voters,
@@ -396,7 +397,7 @@ def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) ->
     if block.attached(RoleName.VOTE):
         return _add_listed_names(votes, block, attending)
     text = _names_in(block.table) if block.table is not None else block.text
-    if not votes.voters and text.strip(" .").lower() in ("none", "nil", "0"):
+    if not votes.voters and text.strip(" .").lower() in NO_VOTERS:
         votes.add(block.sources, 0)
         return True
     if votes.voters and (total := _TOTAL.fullmatch(block.full_text)) is not None:

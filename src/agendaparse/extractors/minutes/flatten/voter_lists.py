@@ -14,7 +14,7 @@ from agendaparse.extractors.minutes.attendance.grid import read_grid
 from agendaparse.extractors.minutes.attendance.spans import ListRow, ListSpan, printed_rows
 from agendaparse.grammar.debates.motion_lines import LinePart, parts_of
 from agendaparse.grammar.debates.roll_calls import find_introduced_side, parse_division_column, parse_side
-from agendaparse.grammar.debates.voters import TITLE_ONLY, is_one_voter
+from agendaparse.grammar.debates.voters import NO_VOTERS, TITLE_ONLY, is_one_voter
 from agendaparse.utils.grouping import group_consecutive
 
 VOTER_LIST = Role(RoleName.VOTE, "the names under a side of a vote")
@@ -40,11 +40,16 @@ def join_voter_lists(blocks: Sequence[Block]) -> list[Block]:
 
 def _starts_with_side(block: Block) -> bool:
     first = next((source for source in printed_blocks([block]) if source.lines), None)
-    return first is not None and _is_heading(first.lines[0].segments[0].text)
+    return first is not None and _is_first_heading(first.lines[0].segments[0].text)
 
 
 def _introduces_voters(block: Block) -> bool:
-    return block.table is None and (_is_heading(block.text) or find_introduced_side(block.text) is not None)
+    return block.table is None and (_is_first_heading(block.text) or find_introduced_side(block.text) is not None)
+
+
+def _is_first_heading(text: str) -> bool:
+    """Whether a heading can start a vote. "No" alone heads the numbers in any table."""
+    return _is_heading(text) and text.rstrip(".").lower() != "no"
 
 
 def _is_heading(text: str) -> bool:
@@ -59,6 +64,8 @@ def _is_part_of_roll(block: Block) -> bool:
 
 
 def _is_name_or_title(text: str) -> bool:
+    if text.strip(" .").lower() in NO_VOTERS:
+        return False
     is_part_of_motion = parts_of(text) - {LinePart.NAME}  # "Motion Carried" is capitalised like a name
     return TITLE_ONLY.fullmatch(text) is not None or (is_one_voter(text) and not is_part_of_motion)
 
@@ -100,7 +107,8 @@ def _blocks_of_side(rows: Sequence[ListRow]) -> Iterator[Block]:
     titles = [span for row in rows for span in row.spans if TITLE_ONLY.fullmatch(span.text)]
     untitled = [replace(row, spans=[span for span in row.spans if span not in titles]) for row in rows]
     cells = read_grid([row for row in untitled if row.spans]).cells
-    if not cells:
+    if not cells:  # the names run on in a paragraph of their own
+        yield from (_block_of(title.text, [title]) for title in titles)
         return
     entries = [" ".join(part.span.text for part in (cell, *cell.posts)).rstrip(",;") for cell in cells]
     text = " ".join([*(title.text for title in titles[:1]), "; ".join(entries)])
