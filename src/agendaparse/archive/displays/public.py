@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
-from typing import Final
+from typing import Any, Final
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.exempt_rows import ExemptRows, exempt_rows
@@ -24,7 +24,9 @@ _OWN_WORDS: Final = frozenset(
 )
 """The tables in which a row has only the words of the record that its `id` names."""
 
-_NO_BUSINESS: Final = dict.fromkeys(("number", "item_id", "decision", "vote", "motion_text", "motion_outcome"))
+_NO_BUSINESS: Final[dict[str, Any]] = dict.fromkeys(
+    ("number", "item_id", "decision", "vote", "motion_text", "motion_outcome")
+)
 
 
 @public.register

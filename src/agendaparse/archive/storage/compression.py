@@ -8,7 +8,10 @@ import zlib
 from compression import zstd
 from typing import Final
 
-_OPTIONS: Final = {zstd.CompressionParameter.compression_level: 1, zstd.CompressionParameter.checksum_flag: True}
+_OPTIONS: Final[dict[int, int]] = {
+    zstd.CompressionParameter.compression_level: 1,
+    zstd.CompressionParameter.checksum_flag: True,
+}
 _DESCRIPTOR_AT: Final = 4  # the byte after a frame's magic number
 _CHECKSUM_FLAG: Final = 0b100
 _CRC_FRAME: Final = struct.Struct("<8sI")

@@ -95,7 +95,7 @@ def _at_own_meetings(reprinted: Sequence[Row], reports: dict[str, Row], items: S
 
 def _printed_once(rows: Sequence[Row], minutes: _Minutes) -> list[Row]:
     """Each recommendation of an item once. Those on different applications are worded alike, and all count."""
-    repeats = set()
+    repeats: set[str] = set()
     subjects = grouped(rows, lambda row: (row["item_id"] or row["report"], *minutes.references_in(row["report"])))
     for own in subjects.values():
         if len(own) > 1:
