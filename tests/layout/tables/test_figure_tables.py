@@ -262,3 +262,10 @@ def test_a_label_that_fills_its_cell_is_not_parted_between_two_figures():
     for cell, text, x in zip(tag.children[1].children, ["Lights", "1.3"], XS, strict=False):
         cell.children[0].children.append(tagger.write(text, x + 5, 157))
     assert tables_of(parse_pages([canvas], [tag]))[0][1].startswith("North Quay Harbour Lights|")
+
+
+def test_a_repeated_header_with_one_name_cut_short_starts_no_table():
+    rows = "Harbour|52.00|56.00|4.00\nFerries|13.00|14.00|1.00"
+    assert (
+        len(tables_of(drawn(f"*Service|Budget|Forecast|Net change\n{rows}\n*Service|Budget|Forecast|Net\n{rows}"))) == 1
+    )

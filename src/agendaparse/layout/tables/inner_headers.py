@@ -54,7 +54,9 @@ def _starts(rows: Sequence[_Row], is_status: Callable[[str], bool]) -> list[int]
 def _is_next_part(row: _Row, header: _Row) -> bool:
     """Whether a row has a header's style and first text, with other names: a wide table that is folded in two."""
     if row[:1] and row[0].text == header[0].text and _is_header(row):
-        return row[0].fill == header[0].fill and _names(row) != _names(header)
+        names = _names(row)
+        repeated = names.items() & _names(header).items()  # a repeated header may be wrapped in another way
+        return row[0].fill == header[0].fill and 2 * len(repeated) < len(names)
     return False
 
 
