@@ -93,7 +93,9 @@ def _regrouped(roll: Sequence[Block]) -> Sequence[Block]:
     rows = printed_rows(roll)
     has_heading_beside = any(_is_heading(span.text) for row in rows for span in row.spans[1:])
     is_block_for_each_row = len(rows) == len(roll) and all(len(row.spans) == 1 for row in rows)
-    if has_heading_beside or is_block_for_each_row:
+    texts = (span.text for row in rows for span in row.spans)
+    has_names = any(not (_is_heading(text) or TITLE_ONLY.fullmatch(text)) for text in texts)
+    if has_heading_beside or is_block_for_each_row or not has_names:
         return roll
     sides = group_consecutive(rows, lambda _, row: not _is_heading(row.spans[0].text))
     return [block for side in sides for block in _blocks_of_side(side)]
