@@ -107,6 +107,27 @@ def test_letters_under_a_bar_are_left_out_and_their_neighbours_stay():
     assert [run.text.strip() for run in page.invisible] == ["Quillfeather"]
 
 
+@pytest.mark.parametrize(
+    ("before", "covered", "after"),
+    [("Ring 07700900", "123", " today"), ("Account 12", "345678", "90 is closed"), ("Flat ", "7", " is let")],
+    ids=["end of a number", "middle of a number", "one figure"],
+)
+def test_a_bar_on_part_of_a_word_hides_only_the_letters_under_it(before, covered, after):
+    bar = f"{100 + width(before)} 696 {width(covered)} 13 re f"
+    assert " ".join(shown(letters(before + covered + after) + bar)).split() == [*before.split(), *after.split()]
+
+
+@pytest.mark.parametrize("draw", [letters, text])
+def test_white_words_that_run_off_their_panel_are_left_out(draw):
+    panel = f"0 0 0.5 rg 95 695 {6 + width('The tenant of the kiosk is')} 15 re f 1 g "
+    assert shown(panel + draw("The tenant of the kiosk is Quillfeather")) == ["The tenant of the kiosk is"]
+
+
+def test_white_words_on_two_panels_stay():
+    panels = "0 0 0.5 rg 95 695 100 15 re f 0.5 0 0 rg 195 695 100 15 re f 1 g "
+    assert shown(panels + letters("The tenant of the kiosk pays rent")) == ["The tenant of the kiosk pays rent"]
+
+
 def test_only_a_word_that_is_drawn_twice_is_bold():
     x = 100 + width("The fee is ")
     runs = page_of(letters("The fee is due") + letters("due", x + 0.3) + letters(" today", x + width("due"))).runs

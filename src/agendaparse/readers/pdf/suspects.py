@@ -222,6 +222,13 @@ def _may_blend(run: Run, under: Iterable[Paint]) -> bool:
             return colour == WHITE or paint.box.height <= MAX_BAR_PICTURE_PT
         if is_same_colour(colour, paint.colour):
             return not names_its_fill(run.text, paint.colour)
-        if paint.kind == "area" and paint.box.contains(run.box.mid_x, run.box.mid_y):
+        if paint.kind == "area" and _is_behind_all_of(paint.box, run):
             return False
     return is_same_colour(colour, WHITE)
+
+
+def _is_behind_all_of(area: Box, run: Run) -> bool:
+    """Whether too little of a run's length is beyond an area to hold a word."""
+    overlap = area.overlap_y(run.box) if run.rotation in SIDEWAYS else area.overlap_x(run.box)
+    beyond = length_along(run, run.box) - overlap
+    return area.contains(run.box.mid_x, run.box.mid_y) and beyond < MIN_CROSSING_EMS * run.style.size

@@ -76,10 +76,11 @@ def split_by_visibility(
             unseen = _unseen_characters(suspect, part, boxes, seen, scan)
             for copy in characters.copies.get(_text_object(part, characters), ()):
                 unseen &= _unseen_characters(suspect, *_moved(part, boxes, copy), seen, scan)
-            if _lost_characters(suspect, part, boxes, unseen) and _may_be_redrawn(suspect, part[0], raster.scale):
+            lost_of = partial(_lost_characters, suspect, part, boxes, _words(part, characters))
+            if lost_of(unseen) and _may_be_redrawn(suspect, part[0], raster.scale):
                 in_doubt = {offset: box for offset, box in boxes.items() if offset in unseen}
                 unseen -= likeness().redrawn(in_doubt)
-            if lost := _lost_characters(suspect, part, boxes, unseen):
+            if lost := lost_of(unseen):
                 yield suspect.position, _split(part, boxes, lost)
 
 
@@ -187,12 +188,22 @@ def _unseen_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], seen
     return unseen
 
 
-def _lost_characters(suspect: Suspect, part: Part, boxes: dict[int, Box], unseen: set[int]) -> set[int]:
+def _words(part: Part, characters: TextPage) -> list[set[int]]:
+    """The offsets of each word. A word ends with its text object, so a letter that is drawn on its own is one."""
+    _, raw, start = part
+    words = [range(*word.span()) for word in _WORD.finditer(raw)]
+    if characters.is_in_phrase(start):
+        return [{offset} for word in words for offset in word]
+    return [set(word) for word in words]
+
+
+def _lost_characters(
+    suspect: Suspect, part: Part, boxes: dict[int, Box], words: Sequence[set[int]], unseen: set[int]
+) -> set[int]:
     """The offsets of the words that cannot be read, and of the unseen punctuation around them."""
     run, raw, _ = part
     if unseen.issuperset([offset for offset in boxes if is_letter(raw[offset])] or boxes):
         return set(boxes)  # also a sign whose tip sticks out of the cover
-    words = [set(range(*word.span())) for word in _WORD.finditer(raw)] if unseen else []
     illegible = set[int]().union(*(word for word in words if _is_illegible(len(word), len(word & unseen))))
     lost: set[int] = set()
     for _, group in groupby(boxes, key=(unseen | illegible).__contains__):
