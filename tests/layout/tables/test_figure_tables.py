@@ -5,8 +5,10 @@ import pytest
 from agendaparse.document import Tag
 from agendaparse.extractors.common.printed_tables import read_printed
 from agendaparse.layout.charts import plot_areas
+from agendaparse.layout.stages import lay_out
 from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tables.unread_grids import unread_grids
+from tests.layout.build import document
 from tests.layout.tables.build import BOLD, XS, YS, Canvas, Tagger
 from tests.layout.tables.spreadsheets import parse_pages, parse_sheet, print_sheet, tables_of
 
@@ -269,3 +271,13 @@ def test_a_repeated_header_with_one_name_cut_short_starts_no_table():
     assert (
         len(tables_of(drawn(f"*Service|Budget|Forecast|Net change\n{rows}\n*Service|Budget|Forecast|Net\n{rows}"))) == 1
     )
+
+
+def test_a_chart_in_a_cell_stays_in_its_table():
+    canvas = Canvas().grid([50, 150, 520], [100, 130, 400])
+    canvas.fill([["Month", "September"], ["Summary", "Visits rose again."]], [50, 150, 520], [100, 130, 400])
+    for n in range(5):
+        canvas.write(170, 200 + 30 * n, f"{80 - 20 * n}%")
+        canvas.horizontal_rule(197 + 30 * n, 200, 480)
+    (table,) = lay_out(document(canvas.page)).pages[0].items
+    assert table.rows[1][1].text.startswith("Visits rose again. 80%")
