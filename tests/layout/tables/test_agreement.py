@@ -221,3 +221,26 @@ def test_one_paragraph_over_cells_of_words_is_a_table_only_if_they_are_ruled(is_
     tagger = Tagger(canvas.grid() if is_ruled else canvas)
     (item,) = items_of(canvas, [Tag("P", tagger.table([["Ash", "Elm", "Oak"]] * 3).leaves())])
     assert isinstance(item, Table) == is_ruled
+
+
+def test_the_text_of_a_tagged_chart_is_no_table():
+    tagger = Tagger(canvas := Canvas())
+    canvas.frame(80, 90, 400, 240)
+    leaves = []
+    for n, (label, value) in enumerate([("Tolls", 120), ("Fuel", 340), ("Rents", 220), ("Fees", 410)]):
+        canvas.area(150, 105 + 30 * n, 150 + 0.5 * value, 125 + 30 * n, 0x808080)
+        leaves += [tagger.write(label, 90, 118 + 30 * n), tagger.write(str(value), 160, 118 + 30 * n)]
+    assert all(isinstance(item, Block) for item in items_of(canvas, [Tag("P", leaves)]))
+
+
+def test_a_grid_of_fills_with_few_of_its_columns_keeps_the_header_above_it():
+    canvas = Canvas()
+    rows = [["Service", "Budget", "Forecast", "Outturn"], *([name, "1,200", "1,300", "1,250"] for name in SERVICES[:4])]
+    for n, row in enumerate(rows):
+        for text, right in zip(row, [None, 280, 360, 440], strict=True):
+            canvas.write(right - 5 * len(text) if right else 65, 200 + 18 * n, text)
+    canvas.area(370, 206, 450, 278, 0xEEDDFF)
+    for y in range(206, 279, 18):
+        canvas.horizontal_rule(y, 60, 450)
+    canvas.area(60, 206, 370, 278, 0xEEEEEE)
+    assert texts(items_of(canvas, [])) == [rows]

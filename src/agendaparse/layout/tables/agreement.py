@@ -11,8 +11,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Block, Box, Run
+from agendaparse.document import Block, Box, Page, Run
 from agendaparse.layout.aligned_tables.numeric import find_numeric_tables
+from agendaparse.layout.charts import chart_boxes
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure
@@ -194,14 +195,14 @@ def _shares_tag(cells: Sequence[Sequence[Run]], owners: Mapping[int, Block]) -> 
     return len({id(owners[id(runs[0])]) for runs in cells}) < len(cells)
 
 
-def paragraphs_in_columns(blocks: Sequence[Block]) -> list[Block]:
+def paragraphs_in_columns(blocks: Sequence[Block], pages: Mapping[int, Page]) -> list[Block]:
     """The paragraphs that hold a table without rules, and those that are further rows of it, such as its totals."""
-    found = list(filter(_has_columns_of_figures, blocks))
-    pages = {line.page for block in found for line in block.lines}
-    if not pages:
+    found = [block for block in blocks if _has_columns_of_figures(block) and not _is_chart(block, pages)]
+    numbers = {line.page for block in found for line in block.lines}
+    if not numbers:
         return []
     held = {id(run) for block in found for line in block.lines for run in line.runs}
-    runs = ((line.page, run) for block in blocks for line in block.lines if line.page in pages for run in line.runs)
+    runs = ((line.page, run) for block in blocks for line in block.lines if line.page in numbers for run in line.runs)
     tables = (
         table for page, on_page in group_pairs(runs).items() for table in find_numeric_tables(lines_of(on_page, page))
     )
@@ -211,6 +212,12 @@ def paragraphs_in_columns(blocks: Sequence[Block]) -> list[Block]:
     return [
         block for block in blocks if block.lines and all(id(run) in held for line in block.lines for run in line.runs)
     ]
+
+
+def _is_chart(block: Block, pages: Mapping[int, Page]) -> bool:
+    """Whether a paragraph is the text of a chart, whose labels and scale line up too."""
+    middle = block.lines[len(block.lines) // 2]
+    return any(chart.contains(middle.box.mid_x, middle.box.mid_y) for chart in chart_boxes(pages[middle.page]))
 
 
 def _has_columns_of_figures(block: Block) -> bool:
