@@ -150,8 +150,10 @@ def choose_more_complete(
 
 def _has_meaningful_colours(found: FoundTable) -> bool:
     """Whether body cells have fills or icons, which an aligned table would lose."""
+    if found.has_added_columns or found.has_undrawn_columns:
+        return False
     cells = found.table.cells
-    return not found.has_undrawn_columns and any(c.drawings or (c.fill is not None and not c.header) for c in cells)
+    return any(c.drawings or (c.fill is not None and not c.header) for c in cells)
 
 
 def _aligned_ranges(rows: list[ChunkRow]) -> list[LineRange]:

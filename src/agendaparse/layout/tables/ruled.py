@@ -48,14 +48,21 @@ def find_ruled_tables(
         with_outer_labels(grid, runs, grids) for grid in grids if not _is_strip(grid, rules) and could_be_table(grid)
     )
     continued = (with_continued_rows(with_continued_columns(grid, runs), runs) for grid in closed)
-    tables = (fill_grid(subdivided(grid, runs, wording), runs, page.number) for grid in continued)
-    found = [
-        _upright(replace(table, is_partly_ruled=table.has_undrawn_columns)) for table in tables if _is_table(table)
-    ]
+    tables = (_read_grid(grid, runs, page.number, wording) for grid in continued)
+    found = [_upright(table) for table in tables if _is_table(table)]
     if rules or strips:
         boxes = [ruled.table.box for ruled in found if ruled.table.box and len(ruled.table.rows) > 1]
         found += find_horizontally_ruled_tables(page, without(list(runs), found), rules, strips, boxes)
         found.sort(key=lambda ruled: (ruled.table.box.top, ruled.table.box.x0) if ruled.table.box else (0.0, 0.0))
+    return found
+
+
+def _read_grid(grid: RuledGrid, runs: Sequence[Run], page: int, wording: Wording) -> FoundTable:
+    """The table in a grid. If it has columns that are not drawn, aligned numbers may show more, such as its header."""
+    divided = subdivided(grid, runs, wording)
+    found = fill_grid(divided, runs, page)
+    found.has_added_columns = not grid.ruled and divided.columns > grid.columns and divided.rows == grid.rows
+    found.is_partly_ruled = found.has_added_columns or found.has_undrawn_columns
     return found
 
 

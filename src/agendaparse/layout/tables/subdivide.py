@@ -20,7 +20,7 @@ from agendaparse.layout.tables.columns import (
     vertical_edges,
 )
 from agendaparse.layout.tables.edges import SNAP, Edge
-from agendaparse.layout.tables.grid import MAX_ROW_HEIGHT, RuledGrid
+from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.rated_lines import row_edges
 from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP, MIN_GAP
 from agendaparse.layout.wording import NO_WORDING, Wording
@@ -40,8 +40,7 @@ def subdivided(grid: RuledGrid, runs: Sequence[Run], wording: Wording = NO_WORDI
     stacked = [row for row, cells in rows.items() if len(cells) > 1 and _holds_several_rows(list(cells.values()))]
     rated = _edges_of_rated_lines(grid, rows, wording)
     if not stacked:
-        divided = grid if _has_header_outside(grid, rows, runs) else _with_column_edges(grid, rows)
-        return _with_row_edges(divided, [y for edges in rated.values() for y in edges])
+        return _with_row_edges(_with_column_edges(grid, rows), [y for edges in rated.values() for y in edges])
     top = grid.ys[min([*stacked, *rated])]
     inside = [run for cells in rows.values() for cell in cells.values() for run in cell]
     lines = runs_by_line(run for run in inside if run.box.mid_y > top)
@@ -67,14 +66,6 @@ def _edges_of_rated_lines(
             if edges := row_edges([cells[index] for index in sorted(cells)], wording, is_body=is_body):
                 found[row] = edges
     return found
-
-
-def _has_header_outside(grid: RuledGrid, rows: Mapping[int, Mapping[int, list[Run]]], runs: Sequence[Run]) -> bool:
-    """Whether a grid of fills starts with figures, below text. The finder of aligned numbers reads both together."""
-    if grid.ruled or not rows or not any(is_figure(run.text) for cell in rows[min(rows)].values() for run in cell):
-        return False
-    above = Box(grid.xs[0], grid.ys[0] - MAX_ROW_HEIGHT, grid.xs[-1], grid.ys[0])
-    return any(above.contains(run.box.mid_x, run.box.mid_y) for run in runs)
 
 
 def _with_column_edges(grid: RuledGrid, rows: Mapping[int, Mapping[int, list[Run]]]) -> RuledGrid:
