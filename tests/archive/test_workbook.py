@@ -55,7 +55,7 @@ def cells_under(sheet, header):
 
 def test_ids_and_empty_columns_are_hidden_and_the_order_is_that_of_a_frame(book):
     sheet = book["resolutions"]
-    assert list(visible_widths(sheet)) == ["number", "title", "text", "kind", "basis", "file"]
+    assert list(visible_widths(sheet)) == ["number", "title", "text", "kind", "basis", "exempt", "file"]
     assert [cell.value for cell in sheet[1]] == [
         name for name in TABLES["resolutions"].frame_columns if name != "citation"
     ]
