@@ -40,7 +40,7 @@ def test_a_workbook_has_each_chosen_sheet_once_and_in_order_even_if_it_is_empty(
 
 def test_a_csv_file_tells_a_null_from_an_empty_text(pack, tmp_path):
     (path,) = pack.export(tmp_path, tables="resolutions")
-    assert """"That the ""pier"" be let.","resolved","cue","",,""" in path.read_text("utf8")
+    assert """"That the ""pier"" be let.","resolved","cue","","false",,""" in path.read_text("utf8")
 
 
 @pytest.mark.parametrize(("tables", "expected"), [(["decisions"], set()), (["decisions", "files"], {"files", "packs"})])

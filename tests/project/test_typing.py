@@ -33,7 +33,7 @@ def test_the_archive_and_every_exception_are_exported():
 
 
 INTERNAL = {
-    *("Store", "Catalogue", "ArchiveTable"),  # how an archive is stored
+    *("Store", "Catalogue", "ArchiveTable", "PartKey"),  # how an archive is stored
     *("Query", "Searched"),  # the analysed search
     "FrozenMap",  # a `dict`
     "Selection",  # what a worker needs of `ModelSettings`
