@@ -139,3 +139,9 @@ def test_a_typed_list_under_a_date_and_a_place_is_an_agenda():
     items = "\n".join(f"{number}. {title}" for number, title in enumerate(titles, 1))
     pack = agendaparse.parse_text(f"Quarley Parish Council\n4 June 2030, 7.30 pm, Mill Hall\n\n{items}\n")
     assert [item.title for item in pack.agenda] == titles
+
+
+def test_items_with_pages_in_a_pack_are_an_agenda_under_any_sentence():
+    heading = f"{DAY}\n{PROSE}\n"
+    assert kind_of(heading + "1. Car Parks (Pages 3 - 8)\n2. Pier Lamps (Pages 9 - 12)") == "front_sheet"
+    assert kind_of(heading + "1. Car Parks\n2. Pier Lamps") == "other"

@@ -5,6 +5,7 @@ from itertools import islice, takewhile
 
 from agendaparse.document import Block
 from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
+from agendaparse.extractors.agenda.listing import ListedItem
 from agendaparse.extractors.meeting.announcement import Announcement
 from agendaparse.extractors.meeting.council import name_of
 from agendaparse.extractors.meeting.label import FrontSheet
@@ -57,9 +58,7 @@ def calls_meeting(paper: Paper, sheet: FrontSheet) -> bool:
     texts += [block.text for block in heading if not states_adoption(block.text)]
     if any(map(announces_meeting, _at_top(texts))) or any(map(may_head_agenda, texts)):
         return True
-    if sheet.members:
-        return True
-    if _lists_business(sheet):
+    if sheet.members or _lists_business(sheet) or any(map(_is_published_item, sheet.agenda.listed)):
         return True
     if found is None:
         return False
@@ -127,6 +126,11 @@ def _lists_business(sheet: FrontSheet) -> bool:
     """Whether one of the first items is worded as on an agenda: "Apologies", "To approve the accounts"."""
     titles = (item.title or "" for item in sheet.agenda.listed[:OPENING_ITEMS])
     return any(is_standing_title(title) or has_cue(title, "agenda verbs") for title in titles)
+
+
+def _is_published_item(item: ListedItem) -> bool:
+    """Whether an item has pages in a pack or a row on a meeting's web page, as no point of a letter has."""
+    return item.pages is not None or any(entry.heads_meeting_row for entry in item.entries)
 
 
 def _is_of_meeting(found: Announcement) -> bool:
