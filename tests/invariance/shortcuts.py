@@ -32,7 +32,9 @@ RULES = {
     "extractors.minutes.attendance.list_lines._parts_of",  # only a line with an e-mail address loses its contacts
     "grammar.applications.subjects.split_description",  # a site without an address needs a place after its comma
     "grammar.debates.motion_lines.parse_motion_line",  # a name alone is not a line of a motion
+    "grammar.debates.roll_calls.find_introduced_side",  # speakers are "against" too, so it must speak of voting
     "grammar.debates.votes._score",  # a lower first number is a score only if the motion may be lost
+    "grammar.meetings.agenda_rows.find_pages_in_row",  # before other words, "P1" is a code and not a page
     "grammar.meetings.bodies.may_name_body",  # also a feature of a line in its own right
     "grammar.names.attendees._with_post_apart",  # a dash already separates the post
     "grammar.names.job_titles.separate_post",  # so does a tab

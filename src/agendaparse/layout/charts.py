@@ -8,6 +8,7 @@ from math import isclose
 
 from agendaparse.document import Block, Box, Item, Page, Run, Shape
 from agendaparse.grammar.sentences import has_finite_verb, is_finished
+from agendaparse.grammar.values import parse_float
 from agendaparse.layout.tolerances import ALIGNED_PT
 from agendaparse.utils.grouping import group_by, group_consecutive
 
@@ -19,7 +20,7 @@ MAX_FRAME_SHARE = 0.6  # of the page's area; a larger one is a border or a backg
 MAX_TITLE_RISE_PT = 50.0  # from the top of a scale to that of its title, in a chart without a frame
 MAX_TITLE_WORDS = 20
 
-_TICK = re.compile(r"(?P<minus>-)?£?(?P<number>\d[\d,]{0,14}(?:\.\d{1,4})?) ?(?:%|k|m|bn)?")
+_TICK = re.compile(r"(?P<minus>-?)£?(?P<number>\d[\d,]{0,14}(?:\.\d{1,4})?) ?(?:%|k|m|bn)?")
 
 _Tick = tuple[Run, float]  # a number that may be on a scale, and its value
 
@@ -184,7 +185,4 @@ def _is_same_step(step: tuple[float, float], first: tuple[float, float]) -> bool
 
 def _tick_value(text: str) -> float | None:
     match = _TICK.fullmatch(text.strip())
-    if match is None:
-        return None
-    value = float(match["number"].replace(",", ""))
-    return -value if match["minus"] else value
+    return parse_float(match["minus"] + match["number"].replace(",", "")) if match else None

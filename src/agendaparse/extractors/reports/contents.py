@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import CLOSING_SECTIONS, heading_kind
 from agendaparse.grammar.reports.recommendations import reads_as_recommendation, starts_with_lead_in
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import parse_int
 
 _MIN_ENTRIES = 3
 _MAX_ENTRY_CHARS = 140
@@ -64,7 +65,7 @@ def _read_line(row: list[Block]) -> _Line:
     match = _ENTRY.fullmatch(fold(printed).strip())
     if match is None:
         return _Line(row, "", None)
-    return _Line(row, match["title"], int(match["page"]) if match["page"] else None)
+    return _Line(row, match["title"], parse_int(match["page"]))
 
 
 def _runs_of_titles(lines: Sequence[_Line]) -> Iterator[list[int]]:

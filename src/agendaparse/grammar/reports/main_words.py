@@ -9,6 +9,7 @@ from itertools import pairwise, takewhile
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.words import STAFF_POSTS
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.sentences import without_brackets
 
@@ -29,7 +30,7 @@ _PAPERS = frozenset(("paper", "document", "documentation"))
 _FINANCE = frozenset(("finance", "financial", "resource"))
 _LAW = frozenset(("legal", "law"))
 _STATUTORY = _FINANCE | _LAW | {"151", "s151", "equality", "diversity"}
-_ADVISERS = frozenset(words_of("officer director manager adviser advisor partner service team department directorate"))
+_ADVISERS = STAFF_POSTS.union(words_of("partner service team department directorate"))
 _UNDECIDED = frozenset(("proposed", "recommended", "draft"))
 _DECISIONS = frozenset(("decision", "resolution", "action"))
 
