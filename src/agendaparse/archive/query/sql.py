@@ -18,6 +18,7 @@ from agendaparse.utils.extras import how_to_install
 
 try:
     import duckdb
+    from duckdb.func import ARROW
 except ImportError as missing:
     raise MissingExtraError("SQL needs DuckDB.", remedy=how_to_install("archive")) from missing
 
@@ -53,7 +54,7 @@ class SqlConnection:
         )
         # Completing `exempt` may open stored results. As a function, it runs only for the rows whose flag is read.
         self._connection.create_function(
-            "is_exempt_row", lambda ids: _exempt_flags(tables.catalogue, ids), ["varchar"], "boolean", type="arrow"
+            "is_exempt_row", lambda ids: _exempt_flags(tables.catalogue, ids), ["varchar"], "boolean", type=ARROW
         )
         folder = self._scratch.name.replace("'", "''")
         self._connection.execute(f"set temp_directory = '{folder}'")
