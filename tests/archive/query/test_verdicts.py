@@ -8,6 +8,7 @@ from agendaparse.display.verdicts import ItemVerdicts, meeting_verdicts, verdict
 from agendaparse.display.view import Outline
 from agendaparse.models import AgendaItem, ClauseVerdict, ItemPapers
 from tests.archive.papers import archive_of, minutes, report, saved_page
+from tests.archive.small import ELMBURY
 from tests.matching.verdicts.cases import CASES, VERDICTS
 
 THROUGH_AN_ARCHIVE = (
@@ -119,7 +120,7 @@ def test_a_clause_that_is_printed_three_times_has_one_row(tmp_path):
     [
         ("Budget Scrutiny", False, [("06-04", "adopted")]),
         ("Budget Scrutiny", True, [("06-04", "adopted")]),
-        ("Call-in of the Pier Lease", False, [("07-02", None)]),
+        ("Call-in of the Pier Lease", False, [("06-04", "adopted"), ("07-02", None)]),
     ],
 )
 def test_a_reprinted_report_keeps_the_verdicts_of_its_own_meeting(tmp_path, later_item, has_own_copy, expected):
@@ -158,6 +159,56 @@ def test_a_report_behind_a_call_in_keeps_the_verdicts_of_its_own_meeting(
         papers["june/paper-7.md"] = asking("Pier Lease", "That the pier be let.")
     found = outcomes(tmp_path, papers, "meeting_date", "verdict")
     assert sorted((f"{date:%m-%d}", verdict) for date, verdict in found) == expected
+
+
+def with_reprint(form, above=""):
+    """The Cabinet's minutes, and the papers of a later meeting, which have the only copy of its report."""
+    title, date = "Call-in of the Pier Lease", "2 July 2030"
+    reprint = asking("Pier Lease", "That the pier be let for £900.", above=above)
+    page = saved_page(("Apologies", ""), (title, ""), date="Tuesday, 2nd July, 2030")
+    call_in = report(title, date=date)
+    agenda = f"# {ELMBURY}\n\n# Cabinet\n\nTuesday {date} at 6.00 pm\n\n# Agenda\n\n1. Apologies\n\n2. {title}\n\n"
+    later = {
+        "only report": {"july/page.html": page, "july/paper.md": reprint},
+        "second report": {"july/page.html": page, "july/call-in.md": call_in, "july/paper.md": reprint},
+        "appendix": {"july/page.html": page, "july/call-in.md": call_in, "july/paper.md": f"Appendix 1\n\n{reprint}"},
+        "pack": {"july/pack.md": f"{agenda}\f{call_in}\f{reprint}"},
+    }
+    return later[form] | {
+        "june/page.html": saved_page(("Apologies", ""), ("Pier Lease", "")),
+        "june/minutes.md": minutes(("Pier Lease", "RESOLVED that the pier be let for £700.")),
+    }
+
+
+@pytest.mark.parametrize("form", ["only report", "second report", "appendix", "pack"])
+def test_a_meeting_has_the_verdicts_on_its_reprinted_report_by_every_route(tmp_path, form):
+    with archive_of(tmp_path, with_reprint(form)) as archive:
+        meeting = archive.meeting("Elmbury", "Cabinet", "2030-06-04")
+        assert [row["verdict"] for row in meeting.tables["recommendation_outcomes"].rows()] == ["amended"]
+        assert [clause.verdict for clause in meeting.verdicts] == ["amended"]
+        assert [clause.verdict for clause in meeting.papers_for(2).verdicts] == ["amended"]
+        assert "Dropped: “£900”" in words(meeting)
+        assert "£900" in meeting.to_html()
+        assert not archive.meeting("Elmbury", "Cabinet", "2030-07-02").verdicts
+        ids = [row["id"] for row in archive.tables.recommendation_outcomes.rows()]
+        assert len(set(ids)) == len(ids)
+
+
+def test_an_exempt_reprint_is_not_on_the_page_of_its_own_meeting(tmp_path):
+    with archive_of(tmp_path, with_reprint("second report", above="NOT FOR PUBLICATION")) as archive:
+        meeting = archive.meeting("Elmbury", "Cabinet", "2030-06-04")
+        assert [clause.exempt for clause in meeting.verdicts] == [True]
+        assert "£900" not in meeting.to_html()
+        assert "exempt" in meeting.to_html().partition("</style>")[2].lower()
+
+
+def test_a_reprint_whose_title_fits_two_items_has_no_verdict(tmp_path):
+    decided = "RESOLVED that the pier be let for £700."
+    papers = with_reprint("appendix") | {
+        "june/page.html": saved_page(("Apologies", ""), ("North Pier Lease", ""), ("South Pier Lease", "")),
+        "june/minutes.md": minutes(("North Pier Lease", decided), ("South Pier Lease", decided)),
+    }
+    assert outcomes(tmp_path, papers, "verdict") == [(None,)]
 
 
 def test_a_draft_for_a_later_meeting_is_not_what_that_meeting_was_recommended(tmp_path):

@@ -52,7 +52,8 @@ def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> Displ
     verdicts = meeting_verdicts([ItemVerdicts(item.title, item.verdicts, item.added) for item in judged])
     body[after_heading:after_heading] = [content for content in verdicts if not is_empty(content)]
     messages = [row["message"] for row in meeting._conflicts]
-    is_cut = not with_exempt and _has_exempt_text(meeting)
+    lacks_verdicts = len(judged) < len(meeting._judged_items)  # the exempt report may be a later meeting's paper
+    is_cut = not with_exempt and (lacks_verdicts or _has_exempt_text(meeting))
     if is_cut and messages:  # they quote both editions
         messages = ["Two editions of its papers differ."]
     conflicts = [Line(message, "flagged") for message in dict.fromkeys(messages)]

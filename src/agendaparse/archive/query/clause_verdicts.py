@@ -3,11 +3,13 @@
 from typing import NamedTuple
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.private_items import items_with_exempt_text
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import FILE_COLUMNS
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.views.recommendations import judged_clauses
+from agendaparse.archive.query.views.reprints import Reprints, find_reprints
 from agendaparse.models import ClauseVerdict
 
 
@@ -27,14 +29,27 @@ class JudgedItem(NamedTuple):
 
 def judged_items(tables: Tables) -> list[JudgedItem]:
     """Judge the clauses in the tables of a meeting, in the order of its items. The view would judge every meeting's."""
-    if not len(tables["recommendations"]) or not len(tables["minutes"]):
+    if not len(tables["minutes"]):
+        return []
+    reprints = _reprints(tables.whole)
+    items = sorted(tables["items"].rows("id", "title", "position"), key=lambda item: item["position"] or 0)
+    if not len(tables["recommendations"]) and not any(item["id"] in reprints for item in items):
         return []
     packs = {row["pack"] for name in ("all_minutes", "all_reports") for row in tables[name].rows("pack")}
     files = tables.whole["files"].filter(is_in("pack", packs))  # they are of no meeting
-    rows = grouped(judged_clauses(tables, files.rows(*FILE_COLUMNS, "appendix")), "item_id")
-    items = sorted(tables["items"].rows("id", "title", "position"), key=lambda item: item["position"] or 0)
+    rows = grouped(judged_clauses(tables, files.rows(*FILE_COLUMNS, "appendix"), reprints), "item_id")
+    is_exempt = exempt_rows(tables.catalogue).has
     exempt = items_with_exempt_text(tables)
+    exempt |= {key for key, own in rows.items() if any(is_exempt(row["id"]) for row in own)}  # for a reprint
     return [_judged(item, rows[item["id"]], item["id"] in exempt) for item in items if rows[item["id"]]]
+
+
+def _reprints(whole: Tables) -> Reprints:
+    """They are found once for a snapshot of an archive, so that a loop over its meetings takes linear time."""
+    if (key := ("reprints",)) not in whole.catalogue.lookup_tables:
+        whole.catalogue.lookup_tables[key] = find_reprints(whole)
+    found: Reprints = whole.catalogue.lookup_tables[key]
+    return found
 
 
 def _judged(item: Row, rows: list[Row], is_exempt: bool) -> JudgedItem:

@@ -7,26 +7,26 @@ from agendaparse.archive.query.rows import Readers, Row, by_id, grouped
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.views.clauses import clause_kinds
 from agendaparse.archive.query.views.outcomes import Outcomes, is_body_of
+from agendaparse.archive.query.views.reprints import Reprints, find_reprints, recommendations_in
 from agendaparse.grammar.decisions.kinds import is_formula
 from agendaparse.grammar.reports.restatements import Printing, printed_again
-from agendaparse.matching.titles import terms_of
 from agendaparse.matching.verdicts.judge import judge
 from agendaparse.matching.verdicts.passages import opening_of
 from agendaparse.matching.verdicts.planning import is_one_recommendation
 from agendaparse.matching.verdicts.records import AskedClause, DecidedClause, MinutedItem, MinutedText
 
 _CITED: Final = ("id", "item_id", "pack", "page", "page_file")
-_MEETING: Final = ("committee", "meeting_date", "meeting", "meeting_key")
 
 
 def recommendation_outcomes(tables: Readers) -> Iterator[Row]:
     """Yield each clause once, under the item that it was recommended to, and not where it is only background."""
-    yield from judged_clauses(tables, tables["files"].rows(*FILE_COLUMNS, "appendix"))
+    yield from judged_clauses(tables, tables["files"].rows(*FILE_COLUMNS, "appendix"), find_reprints(tables))
 
 
-def judged_clauses(tables: Readers, files: Sequence[Row]) -> list[Row]:
+def judged_clauses(tables: Readers, files: Sequence[Row], reprints: Reprints) -> list[Row]:
     """Return the rows of the view for the tables of an archive or of one meeting, given the rows of their `files`.
 
+    An item without a recommendation of its own has those of the archive's `reprints` that were written for it.
     A row with a verdict also has the words that were `dropped` and `added`. The first row of an item may have
     `added_clauses`: its columns that differ for each clause that an amendment added to the decision.
     """
@@ -34,7 +34,10 @@ def judged_clauses(tables: Readers, files: Sequence[Row]) -> list[Row]:
     reports = by_id(tables["reports"], "title", "council", "committee", "meeting_date", "written_for", "report_date")
     minutes = _Minutes(tables, outcomes, files)
     rows = []
-    recommendations = _printed_once(_recommendations(tables, reports, files, outcomes), minutes)
+    recommendations = _without_background(recommendations_in(tables), reports, files)
+    with_own = {row["item_id"] for row in recommendations}
+    recommendations += [row for key in outcomes.items if key not in with_own for row in reprints.get(key, ())]
+    recommendations = _printed_once(recommendations)
     paragraphs = {_start(row, row["text"]) for row in recommendations if not row["clauses"] and not row["lead_in"]}
     for row in recommendations:
         item = outcomes.items.get(row["item_id"])
@@ -44,9 +47,7 @@ def judged_clauses(tables: Readers, files: Sequence[Row]) -> list[Row]:
         # Beside "That Cabinet lets the pier", the parts of "That Cabinet recommends:" are not outermost clauses.
         lead_in = row["lead_in"] or ""
         is_paragraph = _start(row, lead_in) in paragraphs and bool(lead_in) and not is_formula(lead_in)
-        rows += _clause_rows(
-            whole, is_paragraph=is_paragraph, is_on_application=bool(minutes.references_in(row["report"]))
-        )
+        rows += _clause_rows(whole, is_paragraph=is_paragraph)
     items = (outcomes.items.get(row["item_id"]) for row in rows)
     keys = {item["id"]: item["taken_with"] or item["id"] for item in items if item}  # one minute may record several
     for key, own in grouped(rows, lambda row: keys.get(row["item_id"])).items():
@@ -55,48 +56,22 @@ def judged_clauses(tables: Readers, files: Sequence[Row]) -> list[Row]:
     return rows
 
 
-def _recommendations(tables: Readers, reports: dict[str, Row], files: Sequence[Row], outcomes: Outcomes) -> list[Row]:
+def _without_background(printed: Sequence[Row], reports: dict[str, Row], files: Sequence[Row]) -> list[Row]:
+    """An appendix, or a report to another meeting, counts only if its item has no other, and never if both."""
     appendices = {row["pack"] for row in files if row["appendix"]}
-    reprints = {key for key, report in reports.items() if _is_reprint(report)}
-    printed = tables["recommendations"].rows()
-    rows = [row for row in printed if row["pack"] not in appendices or row["report"] not in reprints]
+    for_others = {key for key, report in reports.items() if _is_for_another_meeting(report)}
+    rows = [row for row in printed if row["pack"] not in appendices or row["report"] not in for_others]
     main = {
-        row["id"]: row["item_id"] for row in rows if row["pack"] not in appendices and row["report"] not in reprints
+        row["id"]: row["item_id"] for row in rows if row["pack"] not in appendices and row["report"] not in for_others
     }
     with_main = set(main.values()) - {None}
-    rows = [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
-    kept = {row["id"] for row in rows}
-    background = [row for row in printed if row["report"] in reprints and row["id"] not in kept]
-    with_report = {row["item_id"] for row in rows}
-    vacant = [item for key, item in outcomes.items.items() if key not in with_report]
-    return [*rows, *_at_own_meetings(background, reports, vacant)]
+    return [row for row in rows if row["id"] in main or row["item_id"] not in with_main]
 
 
-def _at_own_meetings(reprinted: Sequence[Row], reports: dict[str, Row], items: Sequence[Row]) -> Iterator[Row]:
-    """The recommendations of reprints, each under the one of some items that its report was written for.
-
-    The appendix of a call-in may be an archive's only copy of the Cabinet's report.
-    """
-    on_date = grouped(items, "meeting_date")
-    for key, rows in grouped(reprinted, "report").items():
-        report = reports[key]
-        written, reprinted_on = report["report_date"], report["meeting_date"]
-        if not (written and reprinted_on and written < reprinted_on):
-            continue  # one for a later meeting is a draft
-        title = terms_of(report["title"])
-        of_council = (item for item in on_date[written] if item["council"] == report["council"])
-        own = [
-            item for item in of_council if title <= terms_of(item["title"]) and is_body_of(report["written_for"], item)
-        ]
-        if title and len(own) == 1:
-            meeting = {column: own[0][column] for column in _MEETING}
-            yield from (row | meeting | {"item_id": own[0]["id"]} for row in rows)
-
-
-def _printed_once(rows: Sequence[Row], minutes: _Minutes) -> list[Row]:
+def _printed_once(rows: Sequence[Row]) -> list[Row]:
     """Each recommendation of an item once. Those on different applications are worded alike, and all count."""
     repeats: set[str] = set()
-    subjects = grouped(rows, lambda row: (row["item_id"] or row["report"], *minutes.references_in(row["report"])))
+    subjects = grouped(rows, lambda row: (row["item_id"] or row["report"], *row["references"]))
     for own in subjects.values():
         if len(own) > 1:
             printings = [Printing(row["addressed_to"], _clause_texts(row) or [row["text"]]) for row in own]
@@ -114,15 +89,16 @@ def _clause_texts(row: Row) -> list[str]:
     return [clause["text"] for clause in row["clauses"] or () if clause["text"]]
 
 
-def _is_reprint(report: Row) -> bool:
+def _is_for_another_meeting(report: Row) -> bool:
     return report["report_date"] not in (None, report["meeting_date"]) or not is_body_of(report["written_for"], report)
 
 
-def _clause_rows(row: Row, *, is_paragraph: bool, is_on_application: bool) -> list[Row]:
+def _clause_rows(row: Row, *, is_paragraph: bool) -> list[Row]:
     """A row for each clause. The conditions or reasons under "That permission be granted" are a part of that."""
     clauses = [clause for clause in row["clauses"] or () if clause["text"]]
     opening = opening_of(row["text"], clauses[0]["text"]) if clauses else ""
     whole = row | {"whole": row["id"], "opening": f"{row['lead_in'] or ''} {opening}".strip()}
+    is_on_application = bool(row["references"])
     if not clauses or is_paragraph or is_one_recommendation(whole["opening"], is_on_application=is_on_application):
         return [whole | {"clause": row["text"], "clause_label": None, "opening": row["lead_in"] or ""}]
     return [
@@ -142,15 +118,8 @@ class _Minutes:
         motions = tables["motions"].rows(*_CITED, "text", "kind", "outcome")
         self._motions = grouped((row | votes.get(row["id"], {}) for row in motions), "item_id")
         self._minutes = grouped(tables["minutes"].rows(*_CITED, "text"), "item_id")
-        applications = tables["applications"].rows(
-            *_CITED, "record", "record_table", "reference", "outcome", "outcome_raw"
-        )
+        applications = tables["applications"].rows(*_CITED, "record_table", "reference", "outcome", "outcome_raw")
         self._decided = grouped((row for row in applications if row["record_table"] == "minutes"), "item_id")
-        self._applied_for = grouped(applications, "record")
-
-    def references_in(self, report: str) -> list[str | None]:
-        """Return the reference of each application that a report is about."""
-        return [application["reference"] for application in self._applied_for[report]]
 
     def add_verdicts(self, rows: Sequence[Row], item: Row) -> None:
         """Fill in the verdicts on the clauses of an item."""
@@ -199,7 +168,7 @@ class _Minutes:
         return MinutedText(row["id"], row["text"], row["kind"], None, clauses, has_cue=row["basis"] == "cue")
 
     def _asked(self, row: Row) -> AskedClause:
-        references = self.references_in(row["report"])
+        references = row["references"]
         is_onward = not is_body_of(row["addressed_to"], row)
         reference = references[0] if len(references) == 1 else None
         return AskedClause(row["clause"], row["clause_label"], row["opening"], row["whole"], is_onward, reference)
