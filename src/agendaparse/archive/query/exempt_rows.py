@@ -53,17 +53,20 @@ class ExemptRows:
         }
         self._paths: dict[str, frozenset[str]] = {}
 
-        agenda = stored_columns(catalogue, "agenda_items", "item_id", "exempt").filter(pc.field("exempt"))
-        self._closed_items = set(agenda["item_id"].drop_null().to_pylist())
+        agenda = stored_columns(catalogue, "agenda_items", "id", "item_id", "exempt")
+        self._closings = grouped(
+            agenda.filter(pc.field("exempt") & pc.field("item_id").is_valid()).to_pylist(), "item_id"
+        )
         sections = stored_columns(catalogue, "sections", "id", "pack", "kind", "item_id", "exempt")
         sections = sections.filter(pc.field("item_id").is_valid())
         sections = _with_kinds_as_filed(sections, files)
         reports = sections.filter((pc.field("kind") == "report") & pc.coalesce(pc.field("exempt"), pc.scalar(True)))
-        doubtful = sections.filter(is_in("item_id", self._closed_items.union(reports["item_id"].to_pylist())))
+        doubtful = sections.filter(is_in("item_id", {*self._closings, *reports["item_id"].to_pylist()}))
         self._by_item = grouped(doubtful.to_pylist(), "item_id")
         self._unflagged: dict[str, list[Row]] = defaultdict(list)  # by pack: the sections that another file may close
         for item, own in self._by_item.items():
-            if item in self._closed_items or len({_key(section["id"]) for section in own}) > 1:
+            # What follows from one file alone was decided when it was parsed, and is in its flags.
+            if len({_key(row["id"]) for row in (*own, *self._closings.get(item, ()))}) > 1:
                 for section in own:
                     if not section["exempt"]:
                         self._unflagged[_key(section["id"])].append(section)
@@ -119,7 +122,7 @@ class ExemptRows:
             for section in self._unflagged.get(key, ())
             if is_exempt_by_item(
                 section["kind"],
-                is_closed=section["item_id"] in self._closed_items,
+                is_closed=section["item_id"] in self._closings,
                 has_exempt_report=any(map(self._is_exempt_report, self._by_item[section["item_id"]])),
             )
         }
