@@ -9,9 +9,12 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTH
 from agendaparse.grammar.debates.outcome_words import DEFEATED, LOST
 from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.meetings.exempt import find_ground, group_heading
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import look_up, parse_int
@@ -44,9 +47,10 @@ _THIS_BUSINESS = r"""
     (?:this|following|next|remaining|remainder|rest) \s (?:\w+\s){0,2}
     (?:item|matter|business|meeting|agenda|report|application|discussion|debate|hearing|minute|proceeding)s?
 """
+_THOSE_MEETING = f"(?:meeting|members|{BODY_NOUN}|{CLLRS})"
 _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe its parts
     rf"""
-      \b (?:meeting|council|committee|board|cabinet|panel|members|councillors) \s (?:(?:then|now|was)\s){{0,2}}
+      \b {_THOSE_MEETING} \s (?:(?:then|now|was)\s){{0,2}}
       (?: (?:continued|resumed|proceeded|reconvened|moved|went|passed|held) \s | (?=entered) ) {_IN_PRIVATE}
     | \b (?:resolved|agreed) \b [^.;]{{0,40}} \b (?:(?:continue|proceed|move|go|sit)s?\s|(?=enter)) {_IN_PRIVATE}
     | \b (?:resolved|agreed) \s to \s (?:take|consider|discuss|hear) \s (?:the\s)? {_THIS_BUSINESS} \s {_IN_PRIVATE}
@@ -72,15 +76,15 @@ _PUBLIC_LEAVE = regex.compile(
 )
 _CONFIDENTIAL = regex.compile(r"\b(?:confiden|sensitive|exempt|in\sprivate|(?:private|closed)\ssession)", regex.IX)
 _OTHER_MEETING = regex.compile(
-    r"""
+    rf"""
       \b (?:at|in|during) \s (?: its | their | the \s (?:next|last|previous|recent)
                                | a \s (?:future|later|previous|recent)
-                               | the \s (?:jan|febr|march|april|may|ju[nl]|aug|sept|oct|nov|dec)\w* )
-      \s (?:\w+\s){0,3} meeting  # at its last meeting
+                               | the \s {MONTH} )
+      \s (?:\w+\s){{0,3}} meeting  # at its last meeting
     | \b (?:last|next) \s (?:week|month|year) \b
     | \b (?:session|private|excluded) \s on \s (?: \w+day | \d\d?(?:st|nd|rd|th)? \s \w+ ) \b
     | \b (?:reported|recalled|complained|said|told\s\w+) \s that \b
-      (?: (?! \b(?:and|so) \s (?:it|the\s(?!public|press)) ) . ){0,80} \b (?:session|private|excluded) \b
+      (?: (?! \b(?:and|so) \s (?:it|the\s(?!public|press)) ) . ){{0,80}} \b (?:session|private|excluded) \b
     """,
     regex.IX,
 )
