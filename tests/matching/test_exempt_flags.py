@@ -8,7 +8,8 @@ import agendaparse
 from agendaparse import models as m
 from agendaparse.corrections.apply import correct
 from agendaparse.corrections.saved import Change
-from agendaparse.matching.exempt import with_exempt_flags, with_exempt_sections, with_renewed_flags
+from agendaparse.matching.exempt import with_exempt_flags
+from agendaparse.matching.exempt.packs import with_exempt_sections, with_renewed_flags
 from agendaparse.models.pack import load_json
 from agendaparse.pipeline.merge.packs import merge_packs
 from tests.display.private_papers import AGENDA, EXCLUDED, MARK, minutes, report
@@ -176,6 +177,7 @@ def test_a_closing_covers_the_next_minute(sentence):
         ["The Council continued in private ownership of the field."],
         ["The District Council went into closed session at its meeting in May."],
         ["The Board went into private session last week."],
+        ["The Board went into private session at the June meeting."],
         ["The Board went into private session on 4 February."],
         ["It was agreed that it was not necessary to go into private session."],
         ["Members agreed that the next workshop be held in private."],

@@ -43,7 +43,8 @@ def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
     assert not modules & existing_modules("archive", "batch", "corrections", "model_reader")
     assert not modules & existing_modules("pipeline.merge", "pipeline.model")
     matching = {name.removeprefix("agendaparse.matching.") for name in modules if ".matching." in name}
-    assert matching == {"notices", "copies", "copies.editions", "titles"}  # for whether the meeting was called off
+    # For whether the meeting was called off, and whether the agenda itself is private.
+    assert matching == {"notices", "copies", "copies.editions", "titles", "exempt"}
     assert not modules & {"openai", "pdfplumber", "numpy", "duckdb"}
 
 

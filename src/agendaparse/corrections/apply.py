@@ -28,7 +28,8 @@ from agendaparse.corrections.saved import Change, Corrections, load_corrections
 from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
 from agendaparse.matching.derived import History, with_derived_values
-from agendaparse.matching.exempt import with_exempt_flags, with_renewed_flags
+from agendaparse.matching.exempt import with_exempt_flags
+from agendaparse.matching.exempt.packs import with_renewed_flags
 from agendaparse.models import AgendaPack, Correction, Diagnostic, Source
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
 from agendaparse.pipeline.checks.quality import reassessed

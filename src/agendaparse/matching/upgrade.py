@@ -21,7 +21,7 @@ def upgrade(pack: AgendaPack) -> AgendaPack:
     if diagnostics != pack.diagnostics:
         pack = pack.model_copy(update={"diagnostics": diagnostics})
     if minor_version(pack.schema_version) < _FIRST_WITH_FLAGS:
-        from agendaparse.matching.exempt import with_renewed_flags  # slow to import
+        from agendaparse.matching.exempt.packs import with_renewed_flags  # slow to import
 
         pack = with_renewed_flags(pack)
     motions = (motion for minutes in pack.minutes for item in minutes.items for motion in item.motions)

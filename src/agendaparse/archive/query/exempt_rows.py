@@ -16,7 +16,7 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import stored_columns
-from agendaparse.matching.exempt import with_exempt_sections
+from agendaparse.matching.exempt.packs import with_exempt_sections
 from agendaparse.matching.exempt.papers import is_exempt_by_item
 from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models import AgendaPack

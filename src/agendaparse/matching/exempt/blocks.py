@@ -1,4 +1,4 @@
-"""Flag the blocks and tables that print something exempt. The full text has a second copy of every minute."""
+"""Flag the blocks that print private minutes. The full text has a second copy of every minute."""
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
@@ -6,16 +6,12 @@ from itertools import pairwise
 from agendaparse.grammar.text import letters_of
 from agendaparse.matching.exempt.flags import flagged, with_values
 from agendaparse.matching.item_starts import TextPosition, item_starts
-from agendaparse.models import MinuteItem, Minutes, Report, Section, SectionBlock
+from agendaparse.models import MinuteItem, Minutes, Section, SectionBlock
 from agendaparse.models.navigation import file_of
 
 
-def with_exempt_blocks(
-    section: Section, minutes: Sequence[tuple[Minutes, Section | None]], *, is_exempt: bool
-) -> Section:
-    """Flag a section and its blocks. `minutes` has each set of the pack, with the section that it starts in."""
-    if is_exempt:
-        return flagged(section, True)
+def with_exempt_blocks(section: Section, minutes: Sequence[tuple[Minutes, Section | None]]) -> Section:
+    """Flag the blocks of a section. `minutes` has each set of the pack, with the section that it starts in."""
     printed = (paper for paper, start in minutes if start is section or _continues_in(paper, section))
     private = {index for paper in printed for index in _private_blocks(section.blocks, paper.items)}
     blocks = tuple(flagged(block, True) if index in private else block for index, block in enumerate(section.blocks))
@@ -57,18 +53,3 @@ def _open_text(items: Sequence[MinuteItem]) -> str:
 
 def _is_in(block: SectionBlock, letters: str) -> bool:
     return block.table is None and letters_of(block.text) in letters
-
-
-def with_exempt_tables(report: Report, sections: Sequence[Section]) -> Report:
-    """Flag the tables of a report, which has those of its appendices too.
-
-    If a paper of its item is exempt, only the tables that an open paper prints are open.
-    """
-    if report.in_exempt_section:
-        return with_values(report, tables=tuple(flagged(table, True) for table in report.tables))
-    own = [section for section in sections if section.agenda_item == report.agenda_item] if report.tables else []
-    if not any(section.exempt for section in own):
-        return report
-    open_rows = {block.table.rows for section in own for block in section.blocks if block.table and not block.exempt}
-    tables = tuple(flagged(table, table.exempt or table.rows not in open_rows) for table in report.tables)
-    return with_values(report, tables=tables)

@@ -12,7 +12,8 @@ from agendaparse.grammar.reports.markings import (
     mentions_exemption,
     read_markings,
 )
-from agendaparse.models import AgendaPack, Report, Section, SectionBlock
+from agendaparse.matching.exempt import is_stamped, lines_of
+from agendaparse.models import AgendaPack, Report, Section
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import SectionIndex, file_of, parsed_file
 from agendaparse.models.section import FRONT_KINDS
@@ -67,10 +68,10 @@ def _marked_sections(pack: AgendaPack, index: SectionIndex) -> Iterator[Section]
 
 def _is_marked(section: Section, reports: Sequence[Report], *, is_named: bool) -> bool:
     """Whether a paper has a mark. A report that says it is public may have "Exempt" as its subject."""
-    if any(report.exempt for report in reports) or may_be_marked((section.watermark or "").splitlines()):
+    if any(report.exempt for report in reports) or is_stamped(section):
         return True
-    if section.kind in FRONT_KINDS:  # an agenda also lists its exempt items
-        return any(read_markings(_lines(section.blocks[:TOP_BLOCKS])[:TOP_BLOCKS]))
+    if section.kind in FRONT_KINDS:
+        return False
     is_public = any(report.exempt is False for report in reports)
     return _has_marked_page(section) or (not is_public and (is_named or _opens_with_mark(section)))
 
@@ -78,17 +79,17 @@ def _is_marked(section: Section, reports: Sequence[Report], *, is_named: bool) -
 def _is_under_mark(section: Section, before: Section) -> bool:
     """Whether the page on which a paper starts is headed by a mark, which was left to the paper before."""
     if section.first_page is None:  # without pages, only a heading with nothing under it is known to be the next's
-        return any(read_markings(_lines([block for block in before.blocks[-1:] if block.kind == "heading"])))
+        return any(read_markings(lines_of([block for block in before.blocks[-1:] if block.kind == "heading"])))
     above = [block for block in before.blocks if block.where and block.where[0].page == section.first_page]
     is_own_paper = before.first_page == section.first_page and before.kind != "other"
     if is_own_paper or len(above) > TOP_BLOCKS:
         return False
-    return any(read_markings(_lines(above)))
+    return any(read_markings(lines_of(above)))
 
 
 def _opens_with_mark(section: Section) -> bool:
     """Whether a paper is marked in its title or at its top. That of an attachment may be further down."""
-    lines = _lines(section.blocks[:TITLE_BLOCKS])
+    lines = lines_of(section.blocks[:TITLE_BLOCKS])
     if section.kind == "minutes" and any(map(heads_private_minutes, lines[:TOP_BLOCKS])):
         return True
     is_attached = section.kind in ("appendix", "other")
@@ -100,7 +101,7 @@ def _opens_with_mark(section: Section) -> bool:
 def _has_marked_page(section: Section) -> bool:
     """Whether a later page starts with a mark, as an exempt annex does that was not split from its report."""
     pages = groupby(section.blocks, lambda block: block.where[0].page if block.where else None)
-    tops = (_lines(list(islice(blocks, TOP_BLOCKS + 1))) for _, blocks in islice(pages, 1, None))
+    tops = (lines_of(list(islice(blocks, TOP_BLOCKS + 1))) for _, blocks in islice(pages, 1, None))
     # A page with nothing else only stands for a paper that is not printed.
     return section.kind != "minutes" and any(_heads_text(lines) for lines in tops)
 
@@ -109,7 +110,3 @@ def _heads_text(lines: Sequence[str]) -> bool:
     marks = list(read_markings(lines))
     has_text = any(not mark and len(line.split()) > MAX_MARK_WORDS for line, mark in zip(lines, marks, strict=True))
     return any(marks[:TOP_BLOCKS]) and (has_text or len(lines) > TOP_BLOCKS)
-
-
-def _lines(blocks: Sequence[SectionBlock]) -> list[str]:
-    return [line for block in blocks for line in block.full_text.replace(" | ", ": ").splitlines()[:TITLE_BLOCKS]]
