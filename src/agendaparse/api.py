@@ -202,7 +202,7 @@ class FileParser:
             guarded = reader
             if reader is not None and reader.ask is not None and not reader.selection.send_exempt:
                 opened = list(opened)
-                guarded = replace(reader, exempt_files=parser._exempt_files(opened))
+                guarded = replace(reader, exempt_files=reader.exempt_files | parser._exempt_files(opened))
             packs = [parser._parse_file(file, guarded, progress, is_merged=is_list) for file in opened]
             pack = only_parts(self._with_unused_corrections(_merged(packs) if is_list else packs[0]), self.parts)
             checkpoint()

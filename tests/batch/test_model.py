@@ -1,8 +1,10 @@
 """`batch` with a model on a loopback server."""
 
 import json
+import signal
 import threading
 from dataclasses import fields
+from email.message import EmailMessage
 
 import pytest
 
@@ -11,12 +13,14 @@ from agendaparse import ModelError
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch.jobs import Job, Setup
 from agendaparse.batch.model import ModelSetup
+from agendaparse.batch.progress import Progress
 from agendaparse.batch.work import parse_job
 from agendaparse.cli.batch import _closing_lines
 from agendaparse.model_reader.settings import ModelSettings
 from tests.batch.stand_ins import run_batch
+from tests.display.private_papers import AGENDA, PUBLIC, SECRET, report
 from tests.model_reader.chat_server import answering, chat_server, error
-from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, pointed
+from tests.model_reader.samples import UNFAMILIAR, UNFAMILIAR_ANSWER, Scripted, pointed
 
 pytestmark = pytest.mark.extended
 
@@ -117,3 +121,51 @@ def test_the_summary_counts_the_papers_whose_reading_was_rejected(run):
     summary = run(model=model)
     assert summary.model_rejected == PAPERS - 1
     assert any("rejected in 3 papers" in line for line in _closing_lines(summary, "archive", None))
+
+
+def attached(name, text):
+    mail = EmailMessage()
+    mail["From"] = "clerk@example.org"
+    mail["To"] = "members@example.org"
+    mail["Subject"] = "Report"
+    mail.set_content("See attached.")
+    mail.add_attachment(text.encode(), maintype="text", subtype="markdown", filename=name)
+    return mail.as_string()
+
+
+CLOSED_REPORT = f"# Elmbury Borough Council\n\n{report('Sale of the Depot', SECRET)}"
+OPEN_REPORT = f"# Elmbury Borough Council\n\n{report('Ferry Lease', PUBLIC)}"
+
+
+@pytest.mark.parametrize(
+    ("name", "is_agenda_stored", "send_exempt"),
+    [("a.md", False, False), ("a.md", True, False), ("a.eml", False, False), ("a.md", False, True)],
+)
+def test_a_report_that_another_file_closes_is_not_sent(tmp_path, engine, name, is_agenda_stored, send_exempt):
+    (papers := tmp_path / "papers").mkdir()
+    (papers / name).write_text(attached("depot.md", CLOSED_REPORT) if name == "a.eml" else CLOSED_REPORT, "utf8")
+    (papers / "b.md").write_text(OPEN_REPORT, "utf8")
+    agenda = (tmp_path if is_agenda_stored else papers) / "z.md"  # after the reports, in the order of the run
+    agenda.write_text(AGENDA, "utf8")
+    if is_agenda_stored:
+        run_batch(agenda, tmp_path / "archive", engine=engine, ocr=False)
+    model, progress = Scripted("{}"), Progress()
+    settings = ModelSettings(model, send_exempt=send_exempt)
+    summary = run_batch(papers, tmp_path / "archive", engine=engine, ocr=False, model=settings, progress=progress)
+    sent = "".join(request.prompt for request in model.requests)
+    assert (SECRET in sent, PUBLIC in sent) == (send_exempt, True)
+    assert summary.parsed == progress.finished == len(list(papers.iterdir()))
+    with agendaparse.open_archive(tmp_path / "archive") as archive:
+        withheld = archive.sql("select distinct pack from diagnostics where code = 'model-withheld'").fetchall()
+        assert (len(withheld), len(archive.tables.files)) == (0 if send_exempt else 1, 3)
+
+
+def test_a_run_that_is_stopped_before_it_asks_keeps_the_rules_reading(run, tmp_path):
+    class Stopping(Progress):
+        def asking(self, files):
+            signal.raise_signal(signal.SIGINT)
+
+    with chat_server() as server:
+        summary = run(server, progress=Stopping())
+        assert (summary.interrupted, summary.parsed, server.seen) == (True, PAPERS, [])
+        assert (run(server).parsed, read_by_model(tmp_path)) == (PAPERS, PAPERS)

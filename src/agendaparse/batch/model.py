@@ -1,19 +1,24 @@
 """The model reader in a batch. Only a run that names a model, or whose archive has answers, imports this.
 
+A run has two rounds, because one file may close the item of another. The first asks nothing: it stores and links all
+files. The second parses again those that lack answers, now knowing which of them are exempt.
+
 Workers never call the model. One that lacks an answer gives up and returns its requests. The main process asks, stores
 the answers and submits the file again. So waiting costs no worker and no parse time, and the key stays in one process.
 """
 
 import hashlib
 import os
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from concurrent.futures import Future
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
+from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store
+from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.batch.jobs import ANSWERS_FOLDER, AnswersNeeded, Waiting
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
 from agendaparse.model_reader.reader import ModelReader
@@ -23,7 +28,9 @@ from agendaparse.model_reader.store import AnswerStore, Files, LocalFiles
 
 WAITING_PER_REQUEST = 4  # files that may wait for answers, for each concurrent request
 
-Settled = Mapping[str, Unanswered | None]
+_POSTPONED = Unanswered("model-unanswered", "The run ended before the model was asked. Run the command again.")
+
+Settled = dict[str, Unanswered | None]
 """For each key that this run has asked, why it has no answer; None if it has one."""
 
 
@@ -60,13 +67,17 @@ class ModelSetup:
         selection: Which papers are asked about.
         answers: The stored answers.
         digest: Identifies the options in `files.version`. It is empty if the run only reuses the archive's answers.
-        settled: What has been asked for the file of this job.
+        settled: What has been asked for the file of this job. Each job has its own copy.
+        may_ask: False in the first round, in which a file is stored without the answers that it lacks.
+        exempt_files: The hashes of the file of this job and of those inside it, if another file closes any of it.
     """
 
     selection: Selection
     answers: AnswerStore
     digest: str
     settled: Settled = field(default_factory=dict)
+    may_ask: bool = True
+    exempt_files: frozenset[str] = frozenset()
 
     @classmethod
     def of(cls, settings: ModelSettings, store: Store, own_folder: Path | None = None) -> ModelSetup:
@@ -88,11 +99,18 @@ class ModelSetup:
     @property
     def reader(self) -> ModelReader:
         """The reader for `parse`. It raises `AnswersNeeded` instead of asking."""
-        return ModelReader(self.selection, self.answers, self._ask if self.selection.name else None)
+        ask = self._ask if self.selection.name else None
+        return ModelReader(self.selection, self.answers, ask, exempt_files=self.exempt_files)
+
+    def for_paper(self, pack: str, linked: Catalogue) -> ModelSetup:
+        """The setup for a paper in the second round. `linked` is the archive as the first round left it."""
+        return replace(self, exempt_files=exempt_rows(linked).files_closed_by_others(pack))
 
     def _ask(self, requests: Sequence[Request]) -> dict[str, Unanswered]:
         if new := [request for request in requests if request.key not in self.settled]:
-            raise AnswersNeeded(new)
+            if self.may_ask:
+                raise AnswersNeeded(new)
+            self.settled.update((request.key, _POSTPONED) for request in new)
         return {request.key: reason for request in requests if (reason := self.settled[request.key])}
 
 

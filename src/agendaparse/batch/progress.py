@@ -75,6 +75,11 @@ class Progress:
         """Report that a file's process was killed and that the file will be retried."""
         self.note(f"killed ({outcome.reason}), will be retried on its own: {outcome.job.source}: {outcome.message}")
 
+    def asking(self, files: int) -> None:
+        """Report that some finished files will be parsed again, with a language model."""
+        self.finished -= files
+        self.note(f"The rules have read the papers. Files to read again with the model: {files}.")
+
     def note(self, text: str) -> None:
         """Report a message."""
 

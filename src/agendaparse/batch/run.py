@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import signal
 import threading
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
@@ -45,7 +45,7 @@ from agendaparse.archive.writing.locations import update_locations
 from agendaparse.archive.writing.writer import remove_files, set_council
 from agendaparse.batch.displays import summary_view
 from agendaparse.batch.engines import Engine
-from agendaparse.batch.jobs import PROFILED, Job, Outcome, Setup, Waiting
+from agendaparse.batch.jobs import MODELLED, PROFILED, Job, Outcome, Setup, Waiting, mark_in
 from agendaparse.batch.locations import MissingPapers, archived_files
 from agendaparse.batch.lost_results import LostResults
 from agendaparse.batch.passwords import remove_passwords
@@ -62,7 +62,7 @@ from agendaparse.models.displayed import Displayed
 from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries
 
 if TYPE_CHECKING:
-    from agendaparse.batch.model import WaitingFiles
+    from agendaparse.batch.model import ModelSetup, WaitingFiles
     from agendaparse.model_reader.asking import Usage
     from agendaparse.profiles import Profile
 
@@ -210,7 +210,10 @@ class BatchRun:
         self._missing = MissingPapers(sources)
         self._councillors = councillors.councils if councillors else {}
         self._list_columns = councillors.columns if councillors else ()
-        self._waiting = waiting
+        self._model_queue = waiting
+        self._waiting: WaitingFiles[Any] | None = None  # the same, while the model may be asked
+        self._unasked: dict[str, Outcome] = {}  # file id → its outcome in the first round, if that lacks answers
+        self._linked: Catalogue | None = None  # the archive after the first round, once there is a second
         self._setup = setup
         self._engine = engine
         self._progress = progress
@@ -260,24 +263,16 @@ class BatchRun:
             if self._setup.profile:
                 store_profile(store, self._setup.profile)
             self._profiles = stored_profiles(store)
-            known = self._known = KnownFiles(
-                self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council,
-                model=self._setup.model.digest if self._setup.model else "", lost=self._lost.names,
-                profiles=self._profiles,
-            ).load(catalogue)  # fmt: skip
+            self._known = self._known_files(catalogue, marks, redo=redo, retry=retry)
             staged = {} if redo or retry else read_staged(store)
             self._setup = replace(self._setup, removed=frozenset(removed_packs(store)), restore_removed=restore_removed)
             plan = Planner(
-                known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds,
+                self._known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds,
                 self._setup.removed, (lambda pack: store.remove(removed_name(pack))) if restore_removed else None,
             )  # fmt: skip
-            try:
-                self._run_jobs(plan(self._reporting_skipped(self._missing.watch(found), plan)))
-                while self._retries and not self._stop.is_set():
-                    self._retry_killed()
-                    self._run_jobs(iter(()))  # those that now wait for answers
-            finally:
-                self._finish()
+            self._run_round(plan(self._reporting_skipped(self._missing.watch(found), plan)))
+            self._reassign(plan)
+            self._ask_model(marks)
             self._summary.skipped = plan.skipped
             self._summary.corrections_missing = plan.kept_for.pop("corrections", 0)
             self._summary.kept_for = dict(plan.kept_for)
@@ -303,6 +298,37 @@ class BatchRun:
         if still_lost and not self._summary.interrupted:
             self._lost.report(still_lost, self._progress.note)
         return self._summary
+
+    def _known_files(
+        self, catalogue: Catalogue, marks: Mapping[str, str], *, redo: bool = False, retry: bool = False
+    ) -> KnownFiles:
+        return KnownFiles(
+            self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council,
+            model=self._setup.model.digest if self._setup.model else "", lost=self._lost.names,
+            profiles=self._profiles,
+        ).load(catalogue)  # fmt: skip
+
+    def _run_round(self, planned: Iterator[Job | Outcome]) -> None:
+        """Run some jobs, retry those that were killed, and commit the results."""
+        try:
+            self._run_jobs(planned)
+            while self._retries and not self._stop.is_set():
+                self._retry_killed()
+                self._run_jobs(iter(()))  # those that now wait for answers
+        finally:
+            self._finish()
+
+    def _ask_model(self, marks: Mapping[str, str]) -> None:
+        """Parse again the files that lack answers. Only the links show which of them another file closes."""
+        if self._unasked and not self._stop.is_set():
+            self._engine.submit(link, self._setup).result()
+            self._linked = load_catalogue(self._setup.store)
+            self._known = self._known_files(self._linked, marks)
+            self._waiting = self._model_queue
+            self._progress.asking(len(self._unasked))
+            self._run_round(iter([outcome.job for outcome in self._unasked.values()]))
+        for outcome in self._unasked.values():  # after an interruption, these keep the result of the first round
+            self._summary.count(outcome)
 
     def _repair(self, found: Iterable[FoundFile], *, may_drop: bool) -> Iterable[FoundFile]:
         """Restore what is missing or damaged. Return the input files, since a repair uses up their iterator."""
@@ -358,13 +384,16 @@ class BatchRun:
             plan.superseded += [file.id for file in copies]
             self._summary.duplicates = max(0, self._summary.duplicates - len(copies))
 
-    def _update_stored_files(self, plan: Planner) -> None:
-        """Make the changes to `files` that need no parse."""
-        if plan.superseded and not self._stop.is_set():
-            self._engine.submit(write, self._setup, remove_files, plan.superseded).result()
+    def _reassign(self, plan: Planner) -> None:
+        """Give the user's council to the stored files that need it, on which their links depend."""
         if plan.reassigned and not self._stop.is_set():
             self._engine.submit(write, self._setup, set_council, plan.reassigned, self._setup.council).result()
             self._summary.reassigned = len(plan.reassigned)
+
+    def _update_stored_files(self, plan: Planner) -> None:
+        """Make the other changes to `files` that need no parse."""
+        if plan.superseded and not self._stop.is_set():
+            self._engine.submit(write, self._setup, remove_files, plan.superseded).result()
         if (plan.moved or plan.restored) and not self._stop.is_set():
             self._engine.submit(write, self._setup, update_locations, plan.moved, plan.restored).result()
             self._summary.moved = len(plan.moved)
@@ -390,17 +419,25 @@ class BatchRun:
             self._collect()
             if self._waiting:
                 for waiting, chunk in self._waiting.take_ready():
-                    setup = replace(self._setup_for(waiting.job), model=waiting.model, removed=frozenset())
+                    setup = replace(self._setup_for(waiting.job), model=waiting.model)
                     self._jobs[self._engine.submit(process, waiting.job, setup, waiting.attempt)] = (waiting.job, chunk)
 
     def _setup_for(self, job: Job) -> Setup:
-        setup = replace(self._setup, may_stop_ocr=job.id not in self._known.whole)
+        setup = replace(self._setup, may_stop_ocr=job.id not in self._known.whole, model=self._model_for(job))
         if job.id in self._known.parsed:  # a second download that the user kept
             setup = replace(setup, removed=frozenset())
         digest = self._known.earlier_profile(job)
         if digest not in self._profiles:
             return setup
         return replace(setup, profile=self._profiles[digest], version=f"{setup.version}{PROFILED}{digest}")
+
+    def _model_for(self, job: Job) -> ModelSetup | None:
+        model = self._setup.model
+        if model is None:
+            return None
+        if self._linked is None:
+            return replace(model, may_ask=False, settled={})
+        return model.for_paper(job.pack or "", self._linked)
 
     def _show_ocr(self, jobs: Iterable[Job]) -> None:
         sources = {job.id: job.source for job in jobs}
@@ -415,7 +452,7 @@ class BatchRun:
         job = item if isinstance(item, Job) else item.job
         chunk = self._chunk_of(job)
         chunk.pending += 1
-        if job.found_at and self._progress.total:
+        if job.found_at and self._progress.total and job.id not in self._unasked:
             self._progress.total += 1  # it was counted once already, as a duplicate
         if isinstance(item, Job):
             self._jobs[self._engine.submit(process, item, self._setup_for(item))] = (item, chunk)
@@ -477,7 +514,11 @@ class BatchRun:
             chunk.pending += 1
             self._retries.append((outcome.job, chunk))
             return
-        self._summary.count(outcome)
+        if self._lacks_answers(outcome):
+            self._unasked[outcome.job.id] = outcome
+        else:
+            self._unasked.pop(outcome.job.id, None)
+            self._summary.count(outcome)
         self._unmatched.add(outcome.unmatched)
         if outcome.status == "parsed":
             if outcome.job.id in self._known.from_older_parser:
@@ -492,6 +533,12 @@ class BatchRun:
         else:
             chunk.outcomes.append(outcome)
         self._commit_when_done(chunk)
+
+    def _lacks_answers(self, outcome: Outcome) -> bool:
+        """Whether the first round has left a file for the second."""
+        if self._model_queue is None or self._linked is not None:
+            return False
+        return outcome.status == "parsed" and not mark_in(outcome.version, MODELLED)
 
     def _commit_when_done(self, chunk: _Chunk) -> None:
         if chunk.expected == 0 and not chunk.pending and chunk.outcomes:
@@ -552,6 +599,8 @@ class BatchRun:
             self._commit_when_done(chunk)
         while self._commits:
             self._collect()
+        self._current = _Chunk()
+        self._replacements = {}
 
 
 @contextmanager

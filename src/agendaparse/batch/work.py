@@ -83,17 +83,13 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
     try:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
-        # The model must not see a removed paper, so it is asked only in a further parse.
-        held_back = setup.model if setup.removed and setup.model and setup.model.selection.name else None
-        modelled = {"model": setup.model.reader} if setup.model and not held_back else {}
+        modelled = {"model": setup.model.reader} if setup.model else {}
         file, url = fetch(job.url or job.found_at or job.source, job.name, setup.budget.seconds)
         budget = OcrBudget(job.id, setup.budget, started, may_stop=setup.may_stop_ocr, is_retry=attempt > 1)
         with monitoring_ocr(budget):
             pack = resolve_name(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
         if _stays_removed(pack, setup):
             return Outcome(job, "removed")
-        if held_back:
-            return Waiting(job, (), held_back, attempt)
         pack = with_url(pack, job.source, url)
         data = compress(pack.to_json())
     except AnswersNeeded as needed:

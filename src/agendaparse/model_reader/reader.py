@@ -43,7 +43,7 @@ class ModelReader:
         ask: Asks the model; None if only stored answers are used.
         usage: What has been asked from this process.
         status: Describes what `ask` is waiting for.
-        exempt_files: The hashes of the files that are exempt as a whole, perhaps for a reason in another file.
+        exempt_files: The hashes of the files of which nothing is sent, perhaps for a reason in another file.
     """
 
     selection: Selection

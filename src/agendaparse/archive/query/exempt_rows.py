@@ -92,6 +92,14 @@ class ExemptRows:
         """Whether anything in some packs is exempt."""
         return any(self._paths_of(pack[:ID_HASH_CHARS]) for pack in packs)
 
+    def files_closed_by_others(self, pack: str) -> frozenset[str]:
+        """The hashes of a pack and of the files inside it, if another file makes any of it exempt; else none."""
+        key = pack[:ID_HASH_CHARS]
+        if self._paths_of(key) == self._paths_alone(key):
+            return frozenset()
+        enclosed = self._store.read_pack(self._json_names[key]).source.files
+        return frozenset({pack, *(file.sha256 for file in enclosed)})
+
     def completed(self, rows: pa.Table) -> pa.Table:
         """Fill the column `exempt` of some rows."""
         return with_column(rows, "exempt", pa.chunked_array([list(map(self.has, rows["id"].to_pylist()))], pa.bool_()))
