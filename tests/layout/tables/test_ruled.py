@@ -245,6 +245,15 @@ def test_links_underlined_up_to_the_border_do_not_cut_the_row():
     assert len(only_table(canvas).rows) == 1
 
 
+def test_a_rule_from_a_label_to_its_figure_is_no_underline():
+    canvas = Canvas().grid([50.0, 300.0, 400.0], [100.0, 114.0, 128.0, 142.0])
+    for baseline, label, figure in ((111, "Item", "Cost"), (125, "Budget", "9,500"), (139, "Pressures", "")):
+        canvas.write(51, baseline, label)
+        if figure:
+            canvas.write(399 - 5 * len(figure), baseline, figure)
+    assert texts_of(only_table(canvas)) == [["Item", "Cost"], ["Budget", "9,500"], ["Pressures", ""]]
+
+
 def test_a_chart_is_not_a_table():
     canvas = Canvas()
     for i in range(5):

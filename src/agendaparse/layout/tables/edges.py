@@ -6,6 +6,7 @@ where two fills meet. Each becomes an `Edge`. All lengths are in points.
 
 from collections import deque
 from collections.abc import Iterable
+from itertools import pairwise
 from operator import itemgetter
 from typing import NamedTuple
 
@@ -17,6 +18,7 @@ MIN_LENGTH = 5.0
 MAX_LINE_THICKNESS = 4.0  # a thicker fill is an area
 PAGE_SHARE = 0.88  # a frame or fill with this share of the page's width and height belongs to the page
 MAX_OVERHANG = 2.0  # of an underline beyond its words; a border extends further, by the margin of a cell
+MAX_UNDERLINED_GAP = 36.0  # between two words: one tab
 DECORATED_BASELINES = range(-4, 6)  # how far below an underline or strike-through the baseline of its words may be
 MAX_ICON_SIZE = 26.0  # of the text box around an arrow or symbol
 RECENT_FILLS = 200  # fills before an icon that are searched for the fill of its cell
@@ -102,7 +104,7 @@ def _boxes_by_baseline(runs: Iterable[Run]) -> dict[int, list[Box]]:
 
 
 def _decorates(rule: Box, words: dict[int, list[Box]]) -> bool:
-    """Whether a line runs under or through words, and no further than they do."""
+    """Whether a line runs under or through words, and no further than they do, nor from a label to its figure."""
     x0, top, x1, bottom = rule
     y = int((top + bottom) / 2)
     for offset in DECORATED_BASELINES:
@@ -110,9 +112,14 @@ def _decorates(rule: Box, words: dict[int, list[Box]]) -> bool:
             touched := [box for box in words[y + offset] if box.x0 < x1 - 1 and box.x1 > x0 + 1]
         ):
             around = Box.around(touched)
-            if around.x0 <= x0 + MAX_OVERHANG and around.x1 >= x1 - MAX_OVERHANG:
+            ends_with_words = around.x0 <= x0 + MAX_OVERHANG and around.x1 >= x1 - MAX_OVERHANG
+            if ends_with_words and _widest_gap(touched) <= MAX_UNDERLINED_GAP:
                 return True
     return False
+
+
+def _widest_gap(words: list[Box]) -> float:
+    return max((right.x0 - left.x1 for left, right in pairwise(sorted(words))), default=0.0)
 
 
 def _join_strokes(strokes: set[_Stroke]) -> list[Edge]:
