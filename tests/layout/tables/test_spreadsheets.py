@@ -504,3 +504,13 @@ def test_a_bold_row_of_words_is_not_always_a_second_header(rows):
 def test_grids_are_not_joined_without_one_header_over_several_columns(sheet):
     widths = [120, 60, 60][: sheet.partition("\n")[0].count("|") + 1]
     assert len(tables_of(parse_sheet(sheet, widths, "borders", tagged=False))) == 2
+
+
+def test_a_total_above_the_header_of_each_page_is_no_row_of_the_page_before():
+    header = "Item|Team|Budget|Actual"
+    bodies = ["Wages|Parks|410|411\nAudit|Office|180|190", "Rents|Quay|310|320\nFees|Pier|12|14"]
+    canvases = [Canvas(number, 842, 595) for number in (1, 2)]
+    blocks = []
+    for canvas, body in zip(canvases, bodies, strict=True):
+        blocks += print_sheet(canvas, f"|All|912|935\n\n*{header}\n{body}", [120, 60, 60, 60])
+    assert [header, *bodies[0].split("\n")] in tables_of(parse_pages(canvases, [workbook(blocks)]))

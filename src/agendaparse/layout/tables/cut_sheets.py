@@ -14,6 +14,7 @@ from agendaparse.layout.tables.columns import Interval, extents_of, is_figure
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT
+from agendaparse.utils.grouping import group_pairs
 
 MAX_HEADINGS = 2  # between two parts
 
@@ -23,14 +24,23 @@ _UNIT = re.compile(r"[£$€%]\S{0,5}")
 def join_sheet_parts(items: Sequence[Item]) -> list[Item]:
     """The items of a paper, with each table that continues the one before it joined to that."""
     joined: list[Item] = []
+    running_heads = _running_heads(items)
     for item in items:
-        recent = range(len(joined) - 1, max(len(joined) - 2 - MAX_HEADINGS, -1), -1) if _has_columns(item) else ()
+        may_continue = _has_columns(item) and id(item) not in running_heads
+        recent = range(len(joined) - 1, max(len(joined) - 2 - MAX_HEADINGS, -1), -1) if may_continue else ()
         index = next((n for n in recent if _has_columns(joined[n])), None)
         if index is not None and (table := _joined([*joined[index:], item])):
             joined[index:] = [table]
         else:
             joined.append(item)
     return joined
+
+
+def _running_heads(items: Sequence[Item]) -> set[int]:
+    """The ids of the rows that are printed at one place on several pages, such as a total above a repeated header."""
+    rows = (item for item in items if isinstance(item, Table) and len(item.rows) == 1)
+    copies = group_pairs(((row.text, row.box), id(row)) for row in rows)
+    return {row for group in copies.values() if len(group) > 1 for row in group}
 
 
 def _has_columns(item: Item) -> bool:
