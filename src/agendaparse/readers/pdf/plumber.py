@@ -213,7 +213,7 @@ def _characters(container: Iterable[Any], depth: int) -> Iterator[tuple[LTChar, 
 
 
 def _phrases(characters: Iterable[tuple[LTChar, bool]], frame: _PageTransform) -> Iterator[_Phrase]:
-    """Join level characters in one style, because to make a run of each would add a third to pdfplumber's time."""
+    """Join level characters in one style, because to make a run of each would add half to pdfplumber's time."""
     phrase = last_state = None
     for letter, in_form in characters:
         a, b, c, d, _, baseline = letter.matrix

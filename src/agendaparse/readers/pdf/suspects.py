@@ -204,8 +204,12 @@ class _Lines:
 
 def _reaches_into(paint: Box, run: Run) -> bool:
     """Whether paint overlaps enough of the length of a run to hide a letter."""
-    overlap = paint.overlap_y(run.box) if run.rotation in SIDEWAYS else paint.overlap_x(run.box)
-    return overlap >= min(MIN_CROSSING_EMS * run.style.size, length_along(run, run.box) / 2)
+    return _overlap_along(run, paint) >= min(MIN_CROSSING_EMS * run.style.size, length_along(run, run.box) / 2)
+
+
+def _overlap_along(run: Run, box: Box) -> float:
+    """How much of the length of a run a box overlaps."""
+    return box.overlap_y(run.box) if run.rotation in SIDEWAYS else box.overlap_x(run.box)
 
 
 def _is_picture_of_page(paint: Paint, page: Page) -> bool:
@@ -229,6 +233,5 @@ def _may_blend(run: Run, under: Iterable[Paint]) -> bool:
 
 def _is_behind_all_of(area: Box, run: Run) -> bool:
     """Whether too little of a run's length is beyond an area to hold a word."""
-    overlap = area.overlap_y(run.box) if run.rotation in SIDEWAYS else area.overlap_x(run.box)
-    beyond = length_along(run, run.box) - overlap
+    beyond = length_along(run, run.box) - _overlap_along(run, area)
     return area.contains(run.box.mid_x, run.box.mid_y) and beyond < MIN_CROSSING_EMS * run.style.size
