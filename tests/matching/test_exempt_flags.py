@@ -93,6 +93,87 @@ def test_sections(sections, fields, expected):
     assert all(block.exempt == found.exempt for found in pack.sections for block in found.blocks)
 
 
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Confidential Reporting Policy",
+        "CONFIDENTIAL REPORTING POLICY",
+        "Appendix 2 - Confidential Reporting (Whistleblowing) Code",
+        "Exempt Accommodation Survey",
+        "Exempt Accommodation Report",
+        "Review of ‘Exempt’ Accommodation",
+        "Confidential Information Policy",
+        "Vehicles Exempt from Parking Charges",
+        "Exempt and Supported Housing in Elmbury",
+    ],
+)
+def test_a_word_in_the_subject_is_no_mark(title):
+    name = f"{title.replace(' ', '-')}.pdf"
+    assert not flagged(section("appendix", title, *TEXT, title=title), name=name, title=title).sections[0].exempt
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Pier Lease Confidential",
+        "Appendix 2 (Exempt) Bids",
+        "Bids: Exempt Appendix",
+        "Pier Lease Exempt Appendices",
+        "Exempt Cabinet Report",
+        "Confidential Staffing Report",
+        "Confidential Staffing Committee Minutes",
+        "Confidential Briefing on the Pier",
+        "Bids exempt under paragraph 3",
+        "Strictly Confidential Pay Review",
+        "Private and Confidential Pay Review",
+        "Confidential and Legally Privileged",
+        "CONFIDENTIAL Pay Review",
+        "Pay Review not for publication",
+    ],
+)
+def test_a_word_beside_the_subject_is_a_mark(title):
+    assert flagged(section("appendix", title, *TEXT)).sections[0].exempt
+
+
+@pytest.mark.parametrize("fields", [{"name": "exempt-pier-lease.pdf"}, {"title": "Confidential Pier Lease"}])
+def test_a_word_that_only_the_name_of_a_file_has_is_a_mark(fields):
+    assert flagged(section("report", "Pier Lease"), **fields).sections[0].exempt
+
+
+CLOSED_PART_2 = [{"number": "9", "title": "Pay", "group": "Part II", "exempt": True}]
+OPEN_PART_2 = [{"number": "9", "title": "Pay", "group": "Part 2 - Items for Information"}]
+
+
+@pytest.mark.parametrize(
+    ("titles", "agenda", "expected"),
+    [
+        (["Part II Appendix", "Part II Report: Bids", "Part 2 Appendix A", "Appendix 3 - Part II"], [], "01"),
+        (["Part II Appendix", "Appendix 3 - Part 2"], OPEN_PART_2, ""),
+        (["Appendix 2", "Appendix 3 - Part 2", "Part 2 Appendix A - Bids", "Annex B (Part II)"], CLOSED_PART_2, "123"),
+        (["Appendix 3 - Part 2"], CLOSED["agenda"], ""),
+        (["Appendix 3 - Part 1", "APPENDIX 3 - PART 2"], CLOSED_PART_2, ""),
+        (["Appendix 3 - Local Plan Part 2", "Appendix 4 - Part 2 of 3", "Annex A - Part 2: Sites"], CLOSED_PART_2, ""),
+    ],
+)
+def test_the_agenda_shows_what_part_2_means(titles, agenda, expected):
+    pack = flagged(*(section("appendix", title, *TEXT, item="4") for title in titles), agenda=agenda)
+    assert "".join(str(index) for index, found in enumerate(pack.sections) if found.exempt) == expected
+
+
+def test_part_2_is_read_in_a_bookmark_but_not_in_minutes_and_another_item_has_no_part_of_it():
+    others = (section("appendix", "Appendix 3", item="5"), section("minutes", "Part II Report"))
+    pack = flagged(section("appendix", item="4", title="Appendix 3 - Part 2"), *others, agenda=CLOSED_PART_2)
+    assert [found.exempt for found in pack.sections] == [True, False, False]
+
+
+@pytest.mark.parametrize("heading", ["Part II Appendix", "Appendix 3 - Part 2"])
+def test_an_appendix_for_part_2_is_left_out_of_the_page(heading):
+    agenda = parsed(AGENDA.replace("Exempt Items", "Part II"), name="Agenda.md")
+    paper = parsed(f"{report('Ferry Lease', 'Plimsby')}\n# {heading}\n\nQuill bid the most.\n", name="Ferry Lease.md")
+    page = merge_packs([agenda, paper]).to_html()
+    assert ("Plimsby" in page, "Quill" in page) == (True, False)
+
+
 def test_a_record_of_no_known_section_may_be_from_an_exempt_one():
     others = (section("other"), section("other"))
     assert not flagged(*others, rag_tables=[{}]).rag_tables[0].in_exempt_section
@@ -149,6 +230,12 @@ def flags_of(*paragraphs, title="Staffing", later=("Rents",)):
         "The rest of the meeting took place in private session.",
         "Members agreed to discuss the following matter in private.",
         "The Committee agreed to sit in private.",
+        "The Committee met in private session.",
+        "The Chair thanked the speakers. The Council sat in closed session to hear the bids.",
+        "The Chair thanked the speakers. In closed session, the Council went on.",
+        "The Harbour Committee then met in private.",
+        "The Harbour Committee met in private session to consider the next item.",
+        "Members considered the following item in private.",
         "RESOLVED that the public be excluded and be instructed to withdraw.",
         "The press and public having been excluded, the Committee went on.",
         "The Clerk reported that the bids were sensitive and the meeting went into closed session.",
@@ -177,6 +264,11 @@ def test_a_closing_covers_the_next_minute(sentence):
         ["The Council continued in private ownership of the field."],
         ["The District Council went into closed session at its meeting in May."],
         ["The Board went into private session last week."],
+        ["The Staffing Committee met in private session to hear the appeal."],
+        ["The Committee met in private session in March."],
+        ["Members met in private with the developer."],
+        ["Members met in private session before the meeting."],
+        ["The Panel then met in private to reach its decision."],
         ["The Board went into private session at the June meeting."],
         ["The Board went into private session on 4 February."],
         ["It was agreed that it was not necessary to go into private session."],

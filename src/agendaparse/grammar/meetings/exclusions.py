@@ -48,15 +48,25 @@ _THIS_BUSINESS = r"""
     (?:item|matter|business|meeting|agenda|report|application|discussion|debate|hearing|minute|proceeding)s?
 """
 _THOSE_MEETING = f"(?:meeting|members|{BODY_NOUN}|{CLLRS})"
+_MET_IN_PRIVATE = rf"""
+    (?:met|sat|convened) \s {_IN_PRIVATE}
+    (?! \s (?: with | before | prior | earlier                                   # at a gathering of their own
+             | to \s (?: deliberate | \w+ \s (?:its|their|a) \s decision ) ) \b )  # which is then given in public
+"""
 _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe its parts
     rf"""
       \b {_THOSE_MEETING} \s (?:(?:then|now|was)\s){{0,2}}
       (?: (?:continued|resumed|proceeded|reconvened|moved|went|passed|held) \s | (?=entered) ) {_IN_PRIVATE}
     | \b (?:resolved|agreed) \b [^.;]{{0,40}} \b (?:(?:continue|proceed|move|go|sit)s?\s|(?=enter)) {_IN_PRIVATE}
-    | \b (?:resolved|agreed) \s to \s (?:take|consider|discuss|hear) \s (?:the\s)? {_THIS_BUSINESS} \s {_IN_PRIVATE}
+    | \b (?: (?:resolved|agreed) \s to \s (?:take|consider|discuss|hear) | took | considered | discussed | heard ) \s
+      (?:the\s)? {_THIS_BUSINESS} \s {_IN_PRIVATE}
+    # A named committee that "met" is usually another, whose work is being reported.
+    | (?:^|[,.]\s) (?:the\s)? {_THOSE_MEETING} \s {_MET_IN_PRIVATE}
+    | \b (?:then|now) \s {_MET_IN_PRIVATE}
+    | \b {_MET_IN_PRIVATE} \s (?:to\s\w+|for) \s (?:the\s)? {_THIS_BUSINESS} \b
     | \b (?: {_THIS_BUSINESS} | this\swas ) \s [^.;]{{0,40}}  # The next item was heard in private
       \b (?:taken|considered|discussed|heard|held|conducted|dealt\swith|took\splace) \s {_IN_PRIVATE}
-    | ^ (?=in\s) {_IN_PRIVATE} ,? \s (?:it\swas|members|the)\b  # In closed session, it was resolved
+    | (?:^|\.\s) (?=in\s) {_IN_PRIVATE} ,? \s (?:it\swas|members|the)\b  # In closed session, it was resolved
     """,
     regex.IX,
 )
@@ -82,7 +92,7 @@ _OTHER_MEETING = regex.compile(
                                | the \s {MONTH} )
       \s (?:\w+\s){{0,3}} meeting  # at its last meeting
     | \b (?:last|next) \s (?:week|month|year) \b
-    | \b (?:session|private|excluded) \s on \s (?: \w+day | \d\d?(?:st|nd|rd|th)? \s \w+ ) \b
+    | \b (?:session|private|excluded) \s (?: on \s (?: \w+day | \d\d?(?:st|nd|rd|th)? \s \w+ ) | in \s {MONTH} ) \b
     | \b (?:reported|recalled|complained|said|told\s\w+) \s that \b
       (?: (?! \b(?:and|so) \s (?:it|the\s(?!public|press)) ) . ){{0,80}} \b (?:session|private|excluded) \b
     """,

@@ -9,6 +9,8 @@ APPENDIX = r"(?:appendix|annex(?:e|ure)?|atodiad|attachment|enclosure)"
 """A pattern for the singular."""
 APPENDICES = r"(?:appendices|annex(?:e|ure)?s|atodiadau|attachments|enclosures)"
 """A pattern for the plural."""
+SECOND_PART = r"part\s(?:2|ii|two)\b"
+"""A pattern for "Part 2", which is the name that many councils give to their closed business."""
 
 _NAMED = regex.compile(
     rf"""
@@ -22,7 +24,7 @@ _NAMED_INITIALS = tuple("AaEeSs")  # a cheap test before `_NAMED`
 _HEADED = regex.compile(
     rf"""
       {APPENDIX}\b (?!\s*:\s*(?:{APPENDIX}|none|nil)\b)
-    | (?:confidential|exempt|restricted|private) \s+ {APPENDIX}                # "Confidential Appendix A - Bids"
+    | (?:confidential|exempt|restricted|private|{SECOND_PART}) \s+ {APPENDIX}  # "Confidential Appendix A - Bids"
       (?: \s+ (?:\d{{1,2}}[a-z]?|[a-z]|[ivx]{{1,4}}) )? \s* (?: $ | [-–—:] (?!\s*(?:none|nil|no|yes|n/a)\b) )
     | (?:the\s+)? schedule (?: \s+ (?:\d{{1,2}}|[a-z])\b | $ )
     """,

@@ -1,14 +1,16 @@
 """Read the markings that say whether a paper is exempt from publication: True for exempt, False for public."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise, starmap
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.answers import is_option, parse_yes_no, ticked_option
-from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
+from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, SECOND_PART
 from agendaparse.grammar.reports.labels import field_of_label, is_release_status
 from agendaparse.grammar.reports.nil_values import NOTHING, is_nil_value
+from agendaparse.grammar.text import letters_of
 
 TITLE_BLOCKS = 25  # at the start of a paper, any of which may be its marking
 MAX_MARK_CHARS = 400  # a marking may give its ground
@@ -39,7 +41,34 @@ _MARKING = regex.compile(
     """,
     regex.IX,
 )
-_MENTION = regex.compile(rf"(?<!non[\ -]|not\ )\b(?:{_NOT_FOR_PUBLICATION}|confidential|exempt)\b", regex.IX)
+_WORD = r"(?<!non[\ -]|not\ ) \b (?:confidential|exempt) \b"
+_WORD_AND_NEXT = regex.compile(rf"{_WORD} \W+ \w+", regex.IX)
+_PAPER = rf"""
+    (?: (?:report|minutes|{APPENDIX}) \b
+      | (?: paper | document | information | draft | agenda | pack | supplement | addendum | briefing | note | copy
+          | version | session | item ) s? \b
+        (?! \ (?!(?:to|of|on|for)\b) \p{{L}}{{2}} )  # but not "Confidential Information Policy"
+      | {APPENDICES} )
+"""
+_MARK_IN_TITLE = regex.compile(  # Before any other noun, the word is part of the subject: "Exempt Accommodation"
+    rf"""
+      {_NOT_FOR_PUBLICATION}
+    | {_WORD} (?! ['’"”]? [\ -] \p{{L}} )                                   # Pier Lease (Exempt)
+    | {_WORD} \ (?:{BODY_NOUN}\ )? {_PAPER}                                 # Exempt Cabinet Report
+    | (?=confidential) {_WORD} \ (?: \w+\ {_PAPER} | (?:\w+\ ){{2,3}} minutes )  # Confidential Pay Report
+    | {_WORD} \ (?: under | by\ virtue | para(?:graph)?s? | from\ publication ) \b  # Exempt under paragraph 3
+    | \b (?:strictly|highly|commercially|private\ (?:and|&)) \ confidential  # Strictly Confidential Pay Review
+    | {_WORD} \ (?:and|&) \ (?:\w+ly\ )? \w+ $                              # Confidential and Legally Privileged
+    | {_WORD} (?-i: (?<=\p{{Lu}}) \ \p{{L}}\p{{Ll}} )                       # CONFIDENTIAL Pay Review
+    """,
+    regex.IX,
+)
+_PART_2_PAPER = regex.compile(  # "Part 2 Appendix A - Bids"
+    rf"(?P<part>{SECOND_PART}) \ (?:{APPENDIX}|report) (?:\ \w{{1,2}})? (?: \s*[:–—-] .* )?", regex.IX
+)
+_PART_2_OF_APPENDIX = regex.compile(rf"{APPENDIX} (?:\ \w{{1,3}})? [\s:(–—-]+ {SECOND_PART} \W*", regex.IX)
+_PART_2 = regex.compile(SECOND_PART, regex.IGNORECASE)
+_JOINER = regex.compile(r"_|\b-\b")  # between the words of a file's name
 _AFTER_TITLE = regex.compile(rf"(?:\(|\s[–—-]\s) (?:confidential|exempt|{_NOT_FOR_PUBLICATION}) \)?$", regex.IX)
 _APPENDIX = rf"(?:the\ )?(?:{APPENDIX}|{APPENDICES})\b[^.]{{0,20}}"
 _IS_EXEMPT = r"""\ (?:is|are|contains?)\ (?:\w+ly\ )?
@@ -194,25 +223,48 @@ def withholds_appendix(text: str) -> bool:
     return _EXEMPT_APPENDIX.match(text) is not None
 
 
-def mentions_exemption(text: str) -> bool:
-    """Whether a text has a word such as "confidential", which may be a marking or part of a subject."""
-    return _MENTION.search(text) is not None
+def marks_name(name: str, printed: Iterable[str]) -> bool:
+    """Whether the name of a paper or a file has a marking. `printed` is its text.
+
+    "Exempt" before a subject is one only if it was added: "Exempt Pier Lease.pdf", for a paper called "Pier Lease".
+    """
+    name = _JOINER.sub(" ", name)
+    if _MARK_IN_TITLE.search(name):
+        return True
+    words = _WORD_AND_NEXT.search(name)
+    return words is not None and letters_of(words[0]) not in letters_of(" ".join(printed))
 
 
-def is_private_file(title: str) -> bool:
+def is_private_file(title: str, printed: Iterable[str]) -> bool:
     """Whether the title in a file's properties marks all of it: "(Private Pack)Agenda Document for Cabinet"."""
-    return _PRIVATE_PACK.match(title) is not None or mentions_exemption(title)
+    return _PRIVATE_PACK.match(title) is not None or marks_name(title, printed)
 
 
-def may_be_marked(lines: Sequence[str]) -> bool:
-    """Whether lines have a marking. Sending cannot be undone, so a title such as "Confidential Pay Review" counts."""
+def may_be_marked(lines: Sequence[str], printed: Sequence[str] = ()) -> bool:
+    """Whether lines have a marking, alone or in a title. `printed` is the text of their paper."""
     readings = zip(lines, read_markings(lines), strict=True)
-    return any(_is_doubtful(line[:MAX_MARK_CHARS]) if exempt is None else exempt for line, exempt in readings)
+    return any(_is_doubtful(line[:MAX_MARK_CHARS], printed) if exempt is None else exempt for line, exempt in readings)
 
 
-def _is_doubtful(line: str) -> bool:
+def _is_doubtful(line: str, printed: Sequence[str]) -> bool:
     is_title = len(line.split()) <= MAX_TITLE_WORDS and _NOT_A_TITLE.search(line) is None
     is_marked = (
-        is_marking(line) or is_marking(" - ".join(line.rsplit("-", 1))) or (is_title and mentions_exemption(line))
+        is_marking(line) or is_marking(" - ".join(line.rsplit("-", 1))) or (is_title and marks_name(line, printed))
     )
     return is_marked and _ANSWERED_NO.search(line) is None
+
+
+def names_part_2(group: str) -> bool:
+    """Whether the heading of a group of agenda items starts with "Part 2" or "Part II"."""
+    return _PART_2.match(group) is not None
+
+
+def part_before_paper(line: str) -> str | None:
+    """The part in a title such as "Part II Appendix", in lower case; None for any other line."""
+    match = _PART_2_PAPER.fullmatch(line)
+    return match["part"].lower() if match else None
+
+
+def is_part_2_of_appendix(line: str) -> bool:
+    """Whether a title is only the name of an appendix and "Part 2": "Appendix 3 - Part 2"."""
+    return _PART_2_OF_APPENDIX.fullmatch(line) is not None

@@ -1,7 +1,7 @@
 """Decide what is private, once, and store it in the result. Pages, rows and the model reader only read the flags.
 
 1. A section is exempt if it, its file or its agenda item is marked, or if it is attached to an exempt report
-   (`papers.py`). Sending cannot be undone, so a paper that is exempt only in part is exempt whole.
+   (`papers.py`, `part_two.py`). Sending cannot be undone, so a paper that is exempt only in part is exempt whole.
 2. The minutes, reports, RAG tables and work plans that were read from such a section are `in_exempt_section`
    (`packs.py`).
 3. A minute is exempt if its section is, or if the public were excluded from it. If that happened part-way, only its
@@ -11,7 +11,7 @@
 This module has only the rules that an agenda needs, so that parsing one loads no others.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from agendaparse.grammar.reports.markings import TITLE_BLOCKS, TOP_BLOCKS, is_private_file, may_be_marked, read_markings
 from agendaparse.models import AgendaPack, Section, SectionBlock
@@ -39,7 +39,7 @@ def _is_open_agenda(pack: AgendaPack) -> bool:
     (section,) = pack.sections
     if section.kind not in FRONT_KINDS or section.exempt:
         return False
-    return not (is_private_file(pack.source.title or "") or is_stamped(section))
+    return not (is_private_file(pack.source.title or "", text_of([section])) or is_stamped(section))
 
 
 def is_stamped(section: Section) -> bool:
@@ -50,6 +50,11 @@ def is_stamped(section: Section) -> bool:
     if may_be_marked((section.watermark or "").splitlines()):
         return True
     return section.kind in FRONT_KINDS and any(read_markings(lines_of(section.blocks[:TOP_BLOCKS])[:TOP_BLOCKS]))
+
+
+def text_of(sections: Sequence[Section]) -> Iterator[str]:
+    """The text of each block of some sections."""
+    return (block.full_text for section in sections for block in section.blocks)
 
 
 def lines_of(blocks: Sequence[SectionBlock]) -> list[str]:

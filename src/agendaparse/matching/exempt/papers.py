@@ -8,11 +8,12 @@ from agendaparse.grammar.reports.markings import (
     TITLE_BLOCKS,
     TOP_BLOCKS,
     is_private_file,
+    marks_name,
     may_be_marked,
-    mentions_exemption,
     read_markings,
 )
-from agendaparse.matching.exempt import is_stamped, lines_of
+from agendaparse.matching.exempt import is_stamped, lines_of, text_of
+from agendaparse.matching.exempt.part_two import part_two_papers
 from agendaparse.models import AgendaPack, Report, Section
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import SectionIndex, file_of, parsed_file
@@ -54,12 +55,13 @@ def _item_of(section: Section) -> str:
 
 
 def _marked_sections(pack: AgendaPack, index: SectionIndex) -> Iterator[Section]:
+    yield from part_two_papers(pack)
     reports = group_by(pack.reports, lambda report: id(index.section_of(report)))
     for name, sections in group_by(pack.sections, file_of).items():
         source = parsed_file(pack, name)
-        is_private = is_private_file(source.title or "")
+        is_private = is_private_file(source.title or "", text_of(sections))
         is_pack = any(section.kind in FRONT_KINDS for section in sections)  # its name may only say what it lacks
-        is_named = not is_pack and mentions_exemption((source.name or "").replace("_", " "))
+        is_named = not is_pack and marks_name(source.name or "", text_of(sections))
         for section in sections:
             if section.kind != "blank" and (is_private or _is_marked(section, reports[id(section)], is_named=is_named)):
                 yield section
@@ -93,9 +95,10 @@ def _opens_with_mark(section: Section) -> bool:
     if section.kind == "minutes" and any(map(heads_private_minutes, lines[:TOP_BLOCKS])):
         return True
     is_attached = section.kind in ("appendix", "other")
-    return may_be_marked([section.title or "", *lines[:TOP_BLOCKS]]) or (
-        is_attached and any(read_markings(lines[:TITLE_BLOCKS]))
-    )
+    if is_attached and any(read_markings(lines[:TITLE_BLOCKS])):
+        return True
+    printed = [*lines, *(block.text for block in section.blocks)]
+    return may_be_marked([section.title or "", *lines[:TOP_BLOCKS]], printed)
 
 
 def _has_marked_page(section: Section) -> bool:
