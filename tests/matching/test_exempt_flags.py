@@ -1,6 +1,8 @@
 """What is flagged as exempt, and that a merge, a correction and an upgrade keep it right."""
 
 import json
+import sys
+from unittest.mock import patch
 
 import pytest
 
@@ -9,6 +11,7 @@ from agendaparse import models as m
 from agendaparse.corrections.apply import correct
 from agendaparse.corrections.saved import Change
 from agendaparse.matching.exempt import with_exempt_flags
+from agendaparse.matching.exempt.flags import is_same
 from agendaparse.matching.exempt.packs import with_exempt_sections, with_renewed_flags
 from agendaparse.models.pack import load_json
 from agendaparse.pipeline.merge.packs import merge_packs
@@ -46,6 +49,7 @@ SECTIONS = {
     "marked at its top": ([section("report", MARK)], {}, "0"),
     "marked in its title": ([section("appendix", title="Confidential Bids")], {}, "0"),
     "an attachment that is marked lower": ([section("appendix", *TEXT, MARK), section("report", *TEXT, MARK)], {}, "0"),
+    "another paper that is marked lower": ([section("other", *TEXT, MARK)], {}, "0"),
     "minutes of a closed session": ([section("minutes", "Minutes of the closed session of the Cabinet")], {}, "0"),
     "minutes of the second part": ([section("minutes", "Part II Minutes of the Cabinet")], {}, "0"),
     "minutes with a mark in brackets": ([section("minutes", "Minutes (Private) of the Cabinet")], {}, "0"),
@@ -70,6 +74,11 @@ SECTIONS = {
     "a private pack": ([FRONT, section("blank"), section("report")], {"title": "(Private Pack)Agenda"}, "02"),
     "a marked agenda": ([section("front_sheet", "CONFIDENTIAL", "Agenda")], {}, "0"),
     "an agenda lists exempt business": ([section("front_sheet", "Cabinet", "Exempt Housing")], {}, ""),
+    "the agenda of a pack lists it": ([section("front_sheet", "Cabinet", "Pier (Exempt)"), section("report")], {}, ""),
+    "a private agenda": ([FRONT], {"title": "(Private Pack)Agenda"}, "0"),
+    "an agenda that is flagged already": ([FRONT | {"exempt": True}], {}, "0"),
+    "its report was corrected to public": ([section("report", MARK)], OPEN_REPORT, ""),
+    "the paper before has no pages": ([{"kind": "report", "blocks": [{"kind": "paragraph"}]}, ON_PAGE_2], {}, ""),
     "a closed item": ([section("report", item="1"), section("appendix", item="1"), section("report")], CLOSED, "01"),
     "an open item": ([section("report", item="1")], {"agenda": [{"number": "1", "title": "Pier"}]}, ""),
     "a closed item without a number": ([section("report")], {"agenda": [{"title": "Pier", "exempt": True}]}, ""),
@@ -277,6 +286,7 @@ def test_a_closing_covers_the_next_minute(sentence):
         ["It was proposed that the press and public be excluded.", "Cllr Ash objected.", "The motion was lost."],
         ["This report is exempt."],
         ["Confidential:", "None."],
+        ["Public access: Closed"],
         ["Cllr Ash reported that the Board went into private session to hear the bids."],
         ["A motion that the press and public be excluded was defeated."],
         ["It was agreed that the public be excluded from the play area after dark."],
@@ -525,3 +535,58 @@ def test_a_report_whose_section_was_corrected_to_open_is_open():
 def test_a_mark_at_the_end_of_a_text_without_pages_is_not_that_of_the_next_paper():
     before = {"kind": "other", "blocks": [{"kind": "paragraph", "text": MARK, "where": [{"lines": [1, 1]}]}]}
     assert [found.exempt for found in flagged(before, section("report")).sections] == [True, False]
+
+
+def test_a_lone_agenda_is_exempt_by_its_own_file_and_does_not_hide_other_records():
+    source = {"sha256": "0" * 64, "files": [{"sha256": "1" * 64, "name": "a.pdf", "title": "(Private Pack)Agenda"}]}
+    merged = m.AgendaPack(source=source, sections=[FRONT | {"where": [{"page": 1, "file": "a.pdf"}]}])
+    assert with_exempt_flags(merged).sections[0].exempt
+    assert flagged(FRONT, minutes=[{"items": [{"title": "Pay (Confidential)"}]}]).minutes[0].items[0].exempt
+
+
+@pytest.mark.parametrize(("paper", "unused"), [(FRONT, "packs"), (section("report", *TEXT), "minutes")])
+def test_a_paper_loads_no_rules_for_other_kinds(paper, unused):
+    with patch.dict(sys.modules, {f"agendaparse.matching.exempt.{unused}": None}):
+        assert not flagged(paper).sections[0].exempt
+
+
+def test_a_public_pack_is_not_copied_or_searched():
+    pack = flagged(section("minutes", "Pier"), minutes=[{"items": [{"title": "Pier"}]}], rag_tables=[{}])
+    with (
+        patch("agendaparse.matching.exempt.blocks.item_starts") as item_starts,
+        patch("agendaparse.models.navigation._best_section") as section_of_table,
+    ):
+        assert with_exempt_flags(pack) is pack
+    assert not item_starts.called
+    assert not section_of_table.called
+
+
+def test_an_empty_tuple_is_not_the_same_as_no_value():
+    assert (is_same((), None), is_same(None, ())) == (False, False)
+
+
+def test_the_tables_of_an_exempt_paper_are_flagged_and_can_be_cleared():
+    table = {"rows": [["Bids"]]}
+    assert flagged(reports=[{"exempt": True, "tables": [table]}]).reports[0].tables[0].exempt
+    annex = {"kind": "appendix", "agenda_item": "2", "exempt": True, "blocks": [{"kind": "table", "table": table}]}
+    paper = {"agenda_item": "1", "tables": [table | {"exempt": True}]}
+    pack = flagged(section("report", item="1"), annex, reports=[paper])
+    assert pack.sections[1].blocks[0].table.exempt
+    assert not with_renewed_flags(pack).reports[0].tables[0].exempt
+
+
+def test_a_block_is_exempt_if_an_open_minute_starts_in_it_after_a_private_one():
+    items = [
+        {"number": "1", "title": "Pay", "exempt": True, "paragraphs": [{"text": "Quill is ill."}]},
+        {"number": "2", "title": "Rents", "paragraphs": [{"text": "They rose."}]},
+    ]
+    pack = flagged(section("minutes", "1. Pay", "Quill is ill. 2. Rents", "They rose."), minutes=[{"items": items}])
+    assert [block.exempt for block in pack.sections[0].blocks] == [True, True, False]
+
+
+@pytest.mark.parametrize(("path", "expected"), [("sections[5].exempt", False), ("sections[0].title", True)])
+def test_in_a_merged_pack_only_a_corrected_flag_opens_a_section_under_any_index(path, expected):
+    source = {"sha256": "0" * 64, "files": [{"sha256": "1" * 64}]}
+    correction = {"action": "correct", "path": path}
+    pack = m.AgendaPack(source=source, sections=[section("report", MARK)], corrections=[correction])
+    assert with_exempt_flags(pack).sections[0].exempt is expected

@@ -31,7 +31,7 @@ def _private_blocks(blocks: Sequence[SectionBlock], items: Sequence[MinuteItem])
 
     Such a run may have open text too, if a minute is closed part-way or a heading was not found.
     """
-    if not any(item.has_exempt_text for item in items):
+    if not any(item.has_exempt_text for item in items):  # finding the starts is slow
         return
     starts = [(0, TextPosition(0)), *item_starts(blocks, items), (len(items), TextPosition(len(blocks)))]
     for (first, start), (following, end) in pairwise(starts):

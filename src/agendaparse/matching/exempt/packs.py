@@ -7,6 +7,7 @@ from agendaparse.matching.exempt.flags import corrected_records, flagged, with_v
 from agendaparse.matching.exempt.papers import exempt_sections
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Report, Section
 from agendaparse.models.navigation import Paper, SectionIndex
+from agendaparse.utils.grouping import group_by
 
 _PAPERS: Final = ("minutes", "reports", "rag_tables", "work_plans")
 
@@ -20,14 +21,14 @@ def flag_pack(pack: AgendaPack) -> AgendaPack:
     def is_exempt(paper: Paper) -> bool:
         if paper.in_exempt_section or (isinstance(paper, Report) and paper.exempt and not pack.sections):
             return True
-        section = index.section_of(paper) if exempt else None
+        section = index.section_of(paper) if exempt else None  # the search is slow
         return id(section) in exempt if section else bool(exempt)  # it may be from any section
 
     def placed[P: Paper](papers: Sequence[P]) -> tuple[P, ...]:
         return tuple(with_values(paper, in_exempt_section=is_exempt(paper)) for paper in papers)
 
     minutes = placed(pack.minutes)
-    sections = pack.sections
+    sections: Sequence[Section] = pack.sections
     if minutes:  # other papers load no rules for minutes
         from agendaparse.matching.exempt.blocks import with_exempt_blocks
         from agendaparse.matching.exempt.minutes import with_exempt_items
@@ -39,24 +40,24 @@ def flag_pack(pack: AgendaPack) -> AgendaPack:
         flagged(section, True) if id(parsed) in exempt else section
         for section, parsed in zip(sections, pack.sections, strict=True)
     )
+    by_item = group_by(sections, lambda section: section.agenda_item)
     return with_values(
         pack,
         minutes=minutes,
-        reports=tuple(_with_exempt_tables(report, sections) for report in placed(pack.reports)),
+        reports=tuple(_with_exempt_tables(report, by_item[report.agenda_item]) for report in placed(pack.reports)),
         rag_tables=placed(pack.rag_tables),
         work_plans=placed(pack.work_plans),
         sections=sections,
     )
 
 
-def _with_exempt_tables(report: Report, sections: Sequence[Section]) -> Report:
+def _with_exempt_tables(report: Report, own: Sequence[Section]) -> Report:
     """Flag the tables of a report, which has those of its appendices too.
 
-    If a paper of its item is exempt, only the tables that an open paper prints are open.
+    `own` has the papers of its item. If one is exempt, only the tables that an open paper prints are open.
     """
     if report.in_exempt_section:
         return with_values(report, tables=tuple(flagged(table, True) for table in report.tables))
-    own = [section for section in sections if section.agenda_item == report.agenda_item] if report.tables else []
     if not any(section.exempt for section in own):
         return report
     open_rows = {block.table.rows for section in own for block in section.blocks if block.table and not block.exempt}
