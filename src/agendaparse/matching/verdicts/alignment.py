@@ -40,8 +40,8 @@ def align(requests: Sequence[Request], passages: Sequence[Passage]) -> dict[Requ
     index = _Index(requests)
     last: int | None = None
     for passage in passages:
-        scores = {place: _likeness(passage, requests[place]) for place in index.candidates(passage, last or 0)}
-        scores = {place: score for place, score in scores.items() if score}
+        places = index.candidates(passage, last or 0)
+        scores = {place: score for place in places if (score := _likeness(passage, requests[place]))}
         for place, score in scores.items():
             likeness[requests[place]][passage] = score
         if scores:
@@ -120,14 +120,13 @@ def _best(scores: dict[int, float], last: int | None) -> int:
 def _borrow(request: Request, passage: Passage, owner: Request, answers: dict[Request, Answer]) -> bool:
     """Give an unanswered clause a passage that its owner does not need, or that answers both. Return whether it did."""
     owned = answers[owner]
-    is_needed = passage in parts_of(owner, owned.passages) or passage.terms == owned.passages[0].terms
-    is_spare = not is_needed and passage.terms <= request.terms | request.understood
     has_all = request.essentials <= passage.terms
     if has_all and request.terms & passage.terms - owner.terms:  # "that the plan and the calendar be approved"
         answers[request] = Answer([passage], owner.terms | owned.explained, is_borrowed=True)
         owned.explained |= request.terms
         return True
-    if is_spare:
+    is_spare = passage not in parts_of(owner, owned.passages)
+    if is_spare and passage.terms <= request.terms | request.understood:
         answers[request] = Answer([passage], is_borrowed=True)
         return True
     return False

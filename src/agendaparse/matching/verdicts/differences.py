@@ -19,7 +19,6 @@ from agendaparse.matching.verdicts.wording import Wording
 MIN_REPEATED = 0.6  # share of a clause's terms that a shortened decision still has
 TERMS_PER_ADDITION = 2  # a clerk may add one term for so many that are repeated
 TERMS_PER_REWORDING = 3  # or drop one and add another
-TERMS_PER_SYNONYM = 12  # or put one in the very place of another
 MIN_AMENDED_TERMS = 3  # that are put down to an amendment whose own words were not read
 MIN_MISPRINT_CHARS = 5  # of a word in which one wrong letter is a misprint
 MIN_MISPRINT_DIGITS = 4  # of a figure in which a missing or transposed digit is one
@@ -31,9 +30,9 @@ _HARMLESS = words.CARRYING_OUT | words.FILLERS
 
 
 class Amendments(NamedTuple):
-    """How many amendments were carried, the terms that they bring in, and whether the words of one were not read."""
+    """Whether any amendment was carried, the terms that they bring in, and whether the words of one were not read."""
 
-    carried: int = 0
+    is_carried: bool = False
     terms: Terms = frozenset()
     has_unread: bool = False
 
@@ -80,10 +79,19 @@ class Difference:
         """The gained terms, without those that a clerk adds freely, such as "subject to the usual conditions"."""
         return self.gained - _HARMLESS - (words.BOILERPLATE & self.new.inside("condition"))
 
-    @property
-    def repeats_enough(self) -> bool:
-        """Whether the passages have most of what the clause says."""
-        return self.repeated >= MIN_REPEATED * (self.repeated + len(self.lost))
+    def repeats_enough(self, lost: Terms) -> bool:
+        """Return whether the passages have most of what the clause says, if they lack some terms."""
+        return self.repeated >= MIN_REPEATED * (self.repeated + len(lost))
+
+    def is_minor(self, lost: Terms, gained: Terms) -> bool:
+        """Return whether no terms are exchanged for others, or only a few ordinary words of a long clause."""
+        if not (lost and gained):
+            return True
+        return not self.replaces("name") and max(len(lost), len(gained)) * TERMS_PER_REWORDING <= self.repeated
+
+    def adds_terms_in(self, rider: Role) -> bool:
+        """Return whether the passages have a further rider of some kind, which says something."""
+        return self.adds(rider) and bool(self.gained & self.new.inside(rider) - words.BOILERPLATE)
 
     def adds(self, *riders: Role) -> bool:
         """Return whether the passages have more riders of some kind than the clause."""
@@ -159,7 +167,7 @@ def _notes_the_same(difference: Difference) -> bool:
         return False
     if difference.replaces("name", *FIGURES):
         return False
-    return difference.repeats_enough or not difference.gained
+    return difference.repeats_enough(difference.lost) or not difference.gained
 
 
 def _swaps_figures(difference: Difference) -> bool:
@@ -182,25 +190,16 @@ def _changes_a_figure(difference: Difference) -> bool:
     old, new = difference.old, difference.new
     lost = difference.lost - old.having(*FIGURES)
     gained = difference.gained & new.inside(None) - new.having(*FIGURES) - words.COMPARISONS - words.LIMITS
-    if not _is_minor(difference, lost, gained) or (lost | gained) & words.RESTATING:
+    if not (difference.repeats_enough(lost) and difference.is_minor(lost, gained)):
         return False
-    if difference.repeated < MIN_REPEATED * (difference.repeated + len(lost)):
+    if (lost | gained) & words.RESTATING:
         return False
-    if difference.missing & words.PERIODS and difference.extra & new.having("time") - words.PERIODS:
-        return False  # "six weeks" may be given by its dates
     for role in FIGURES:
         before, after = difference.missing & old.having(role), difference.extra & new.having(role)
-        if not (before and after) or _may_be_one_figure(before, after):
-            continue
-        if role == "sum" and len(after) > len(before):
-            continue  # a total may be broken down
-        if all(map(_is_year, before)) and old.neighbours(before).isdisjoint(old.having("time")):
-            continue  # "2030/31" for "2031/32" is a common slip, unlike another year in a date
-        if not old.neighbours(before).isdisjoint(new.neighbours(after)):
-            return True
-        # A bare number elsewhere in the sentence may be that of a paragraph or a page.
-        if role != "number" and len(gained) <= difference.repeated / TERMS_PER_ADDITION:
-            return True
+        if before and after and not _may_be_restated(before, after, difference):
+            is_in_place = bool(old.neighbours(before) & new.neighbours(after))
+            if is_in_place or (role != "number" and not gained):  # a number elsewhere may be that of a page
+                return True
     return False
 
 
@@ -218,15 +217,16 @@ def _adds_a_qualifier(difference: Difference) -> bool:
     new, gained = difference.new, difference.gained
     expected = words.LIMITS | words.COMPARISONS | words.KEEPING | new.having("name", *FIGURES)
     reworded = gained & new.inside(None) - expected
-    if not (difference.repeats_enough and _is_minor(difference, difference.lost, reworded)):
+    if not (difference.repeats_enough(difference.lost) and difference.is_minor(difference.lost, reworded)):
         return False
     if difference.adds("exception"):
         return not new.inside(None).isdisjoint(difference.old.terms)  # or else the clause is what is excepted
     if difference.adds("amendment"):
         return True
-    for rider in ("condition", "consultation"):
-        if difference.adds(rider) and gained & new.inside(rider) - words.BOILERPLATE:
-            return True
+    if difference.adds_terms_in("condition"):
+        return True
+    if difference.adds_terms_in("consultation"):  # a further post in the main statement may be the one that consults
+        return gained.isdisjoint(new.inside(None) & new.having("name"))
     limits = gained & words.LIMITS - new.having("name")  # not "the Temporary Accommodation policy"
     figures = gained & new.having(*FIGURES)
     if not figures:
@@ -243,7 +243,7 @@ def _extends_a_list(difference: Difference) -> bool:
 
 def _follows_an_amendment(difference: Difference) -> bool:
     """An amendment was carried, and the decision has its words or lacks a part of the clause."""
-    if not difference.amendments.carried:
+    if not difference.amendments.is_carried:
         return False
     kept = len(difference.old.terms) / 2
     if difference.repeated >= kept and difference.amendments.explain(difference.added):
@@ -267,12 +267,14 @@ def _omits_a_part(difference: Difference) -> bool:
 
 def _repeats_too_little(difference: Difference) -> bool:
     """Much of the clause is missing, so the passages may be about something else."""
-    return not difference.repeats_enough
+    return not difference.repeats_enough(difference.lost)
 
 
 def _may_change_a_word(difference: Difference) -> bool:
     """A name or a word such as "before" differs, in a way that no earlier rule explains."""
     if difference.replaces("name") or difference.adds("contrast", "exception", "amendment"):
+        return True
+    if difference.adds_terms_in("consultation"):
         return True
     extra = difference.extra - difference.request.understood - difference.new.inside("reason")
     if (difference.lost | extra) & words.CONTRASTS or extra & words.PROVISOS:
@@ -297,17 +299,16 @@ def _may_change_a_figure(difference: Difference) -> bool:
 
 def _is_reworded(difference: Difference) -> bool:
     """The differences are those of a clerk who shortens or explains."""
-    old, new, repeated = difference.old, difference.new, difference.repeated
+    old, new = difference.old, difference.new
     lost = difference.lost - _HARMLESS
     gained = difference.added
     if _has_new_verb(difference):
         return False
-    has_synonym = not old.places(difference.missing - _HARMLESS).isdisjoint(new.places(difference.extra - _HARMLESS))
-    if has_synonym and repeated < TERMS_PER_SYNONYM:
-        return False  # it may as well be an opposite: "north" and "south"
+    if old.places(difference.missing - _HARMLESS) & new.places(difference.extra - _HARMLESS):
+        return False  # a word in the very place of another may be its opposite: "north" and "south"
     if lost and gained:
-        return _is_minor(difference, lost, gained)
-    return len(gained) <= max(1, repeated / TERMS_PER_ADDITION)
+        return difference.is_minor(lost, gained)
+    return len(gained) <= max(1, difference.repeated / TERMS_PER_ADDITION)
 
 
 RULES: tuple[tuple[Callable[[Difference], bool], VerdictName | NoVerdict], ...] = (
@@ -340,13 +341,6 @@ def verdict_on_difference(difference: Difference) -> VerdictName | NoVerdict:
     return next((result for holds, result in RULES if holds(difference)), NO_EVIDENCE)
 
 
-def _is_minor(difference: Difference, lost: Terms, gained: Terms) -> bool:
-    """Whether no terms are exchanged for others, or only a few ordinary words of a long clause."""
-    if not (lost and gained):
-        return True
-    return not difference.replaces("name") and max(len(lost), len(gained)) * TERMS_PER_REWORDING <= difference.repeated
-
-
 def _has_new_verb(difference: Difference) -> bool:
     """Whether another verb acts on the same thing. "The revised plan" has none, but "the plan be revised" has."""
     new = difference.new
@@ -374,21 +368,27 @@ def _misprints(missing: Terms, extra: Terms) -> Iterator[str]:
 
 def _abbreviations(terms: Terms, other: Wording) -> Iterator[str]:
     """Each term that is made of the initials of a name in another text, and the words of that name."""
-    if not terms:
-        return
-    for own in (other.words, [word for word in other.words if word.role == "name"]):  # "ToR" has its small word
-        initials = "".join(word.text[:1] or " " for word in own)
-        for term in terms:
-            if len(term) >= MIN_INITIALS and (start := initials.find(term)) >= 0 and own[start].role == "name":
-                yield from (term, *(word.text for word in own[start : start + len(term)]))
+    names = [word.text for word in other.words if word.role == "name"]
+    initials = "".join(name[0] for name in names)
+    for term in terms:
+        if len(term) >= MIN_INITIALS and (start := initials.find(term)) >= 0:
+            yield from (term, *names[start : start + len(term)])
 
 
-def _may_be_one_figure(before: Terms, after: Terms) -> bool:
-    """Whether each new figure may be an old one, misprinted or rounded: "£12,354" for "£12,345"."""
-    return all(any(_is_misprint(old, new) or _is_rounded(old, new) for old in before) for new in after)
+def _may_be_restated(before: Terms, after: Terms, difference: Difference) -> bool:
+    """Whether some new figures may be the clerk's way of giving the old ones."""
+    old, new = difference.old, difference.new
+    if difference.missing & words.PERIODS and difference.extra & new.having("time") - words.PERIODS:
+        return True  # "six weeks" is given by its dates
+    if before <= old.having("sum") and len(after) > len(before):
+        return True  # a total is broken down
+    if all(map(_is_year, before)) and old.neighbours(before).isdisjoint(old.having("time")):
+        return True  # "2030/31" for "2031/32" is a common slip, unlike another year in a date
+    return all(any(_is_misprint(one, other) or _is_rounded(one, other) for one in before) for other in after)
 
 
 def _is_misprint(old: str, new: str) -> bool:
+    """Whether a long figure has lost or gained a digit, or two are transposed: "£12,354" for "£12,345"."""
     old, new = (figure.removeprefix("£").removesuffix(".00") for figure in (old, new))
     if len(old.rstrip("0")) < MIN_MISPRINT_DIGITS:
         return False

@@ -79,17 +79,6 @@ class Evidence:
         return [decision for decision in self.item.decisions if decision.text in carried]
 
     @cached_property
-    def unclaimed(self) -> list[Passage]:
-        """The passages that are about no clause."""
-        claimed = {passage for answer in self.answers.values() for passage in answer.passages}
-        return [passage for passage in self.passages if passage not in claimed]
-
-    @cached_property
-    def approves_something(self) -> bool:
-        """Whether any passage approves."""
-        return any("approves" in passage.verbs and not passage.negations for passage in self.passages)
-
-    @cached_property
     def is_change_located(self) -> bool:
         """Whether the minutes say which clause was amended."""
         return "amended" in map(name_of, self.by_reference.named.values())
@@ -121,7 +110,7 @@ class Evidence:
     @cached_property
     def approval(self) -> Passage | None:
         """The passage that only approves the report as a whole."""
-        bare = (passage for passage in self.unclaimed if passage.verbs == {"approves"} and not passage.terms)
+        bare = (passage for passage in self.passages if passage.verbs == {"approves"} and not passage.terms)
         return next((passage for passage in bare if not mentions_recommendation(passage.text)), None)
 
     @cached_property
@@ -131,7 +120,7 @@ class Evidence:
         done += [self.by_reference.general, *self.by_reference.named.values()]
         if not {"adopted", "amended"}.isdisjoint(map(name_of, done)):
             return NO_EVIDENCE
-        for passage in filter(self._defers_all, self.passages):
+        if passage := next(filter(self._defers_all, self.passages), None):
             return passage.shows("deferred")
         for record in (*self.item.decisions, *self.item.minutes):
             if words := self._putting_off(record.text):
@@ -154,7 +143,7 @@ class Evidence:
         if "defers" not in passage.wording.verbs or passage.negations or mentions_recommendation(passage.text):
             return False
         if not passage.subject:
-            return len(passage.text.split()) > 1
+            return len(passage.text.split()) > 1  # a lone "Deferred" is about the clause before it
         # A clause that itself defers something is answered by a passage that names its subject.
         return passage.subject <= (BUSINESS if self._is_deferral_asked else BUSINESS | self._understood)
 
@@ -186,8 +175,7 @@ def _carried_amendments(motions: Sequence[MinutedText]) -> list[MinutedText]:
 def _amendments(motions: Sequence[MinutedText]) -> Amendments:
     """An amendment often reprints the whole motion, whose own terms it does not bring in."""
     carried = _carried_amendments(motions)
-    if not carried:
-        return Amendments()
-    terms = frozenset[str]().union(*(wording_of(motion.text).terms for motion in carried))
+    terms = {term for motion in carried for term in wording_of(motion.text).terms}
     original = next((motion.text for motion in motions if motion.kind == "original"), "")
-    return Amendments(len(carried), terms - wording_of(original).terms, not all(motion.text for motion in carried))
+    has_unread = not all(motion.text for motion in carried)
+    return Amendments(bool(carried), frozenset(terms - wording_of(original).terms), has_unread)

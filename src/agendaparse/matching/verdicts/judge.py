@@ -49,7 +49,7 @@ def _named_by_label(request: Request, evidence: Evidence) -> Finding:
     worded = evidence.worded[request]
     if not isinstance(named, Verdict):
         return NO_EVIDENCE
-    if name_of(worded) == "amended" and named.name in ("adopted", "amended"):
+    if name_of(worded) == named.name == "amended":
         return worded  # it has the new words
     return named if name_of(worded) in (None, named.name) else UNCLEAR
 
@@ -62,12 +62,13 @@ def _option_chosen(request: Request, evidence: Evidence) -> Finding:
     for choice in evidence.chosen_options:
         if choice.wording.having("option") & own:
             return choice.shows("adopted") if choice.terms == own else NO_EVIDENCE
-    for choice in evidence.chosen_options:
-        options = choice.wording.having("option") | own
-        is_one_series = len({option[-1].isdecimal() for option in options}) == 1  # "B" may be "2"
-        is_chosen = "approves" in choice.verbs or len(evidence.passages) == 1
-        return choice.shows("rejected") if is_one_series and is_chosen else UNCLEAR
-    return NO_EVIDENCE
+    if not evidence.chosen_options:
+        return NO_EVIDENCE
+    choice = evidence.chosen_options[0]
+    options = choice.wording.having("option") | own
+    is_one_series = len({option[-1].isdecimal() for option in options}) == 1  # "B" may be "2"
+    is_chosen = "approves" in choice.verbs or len(evidence.passages) == 1
+    return choice.shows("rejected") if is_one_series and is_chosen else UNCLEAR
 
 
 def _part_lost(request: Request, evidence: Evidence) -> Finding:
@@ -137,7 +138,7 @@ def _all_approved(request: Request, evidence: Evidence) -> Finding:
     if not isinstance(general, Verdict) or general.name not in ("adopted", "amended"):
         return NO_EVIDENCE
     if general.name == "adopted":
-        return UNCLEAR if evidence.amendments.carried and not evidence.is_change_located else general
+        return UNCLEAR if evidence.amendments.is_carried and not evidence.is_change_located else general
     if len(evidence.requests) == 1:
         return general if request.aim is Aim.DECIDE else UNCLEAR
     if evidence.is_change_located and "as amended" in general.evidence:
@@ -146,15 +147,13 @@ def _all_approved(request: Request, evidence: Evidence) -> Finding:
 
 
 def _all_turned_down(request: Request, evidence: Evidence) -> Finding:
-    """The minutes have "the recommendation was lost". If something else was agreed, that may mean only one clause."""
+    """The minutes have "the recommendation was lost". If anything was then decided, that may mean one clause."""
     general = evidence.by_reference.general
     if name_of(general) != "rejected":
         return general
-    if len(evidence.unclaimed) < len(evidence.passages):
-        return UNCLEAR
-    if len(evidence.requests) == 1 or not evidence.passages:
-        return general
-    return UNCLEAR if evidence.approves_something or request.aim is Aim.NOTE else general
+    if len(evidence.requests) == 1:
+        return UNCLEAR if evidence.answers[request].passages else general
+    return UNCLEAR if evidence.passages else general
 
 
 def _report_approved(request: Request, evidence: Evidence) -> Finding:
@@ -240,7 +239,7 @@ def _with_result(verdict: Verdict, item: MinutedItem) -> Verdict:
 
 def _added_clauses(evidence: Evidence, verdicts: Sequence[Verdict | None]) -> Iterator[tuple[DecidedClause, str]]:
     """The clauses of the decisions that answer no recommended one, and have the words of a carried amendment."""
-    if not evidence.amendments.carried:
+    if not evidence.amendments.is_carried:
         return
     known = {term for request in evidence.requests for term in request.terms | request.understood}
     known.update(*(wording_of(verdict.evidence).terms for verdict in verdicts if verdict))

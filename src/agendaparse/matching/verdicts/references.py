@@ -11,7 +11,7 @@ from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.titles import terms_of
 from agendaparse.matching.verdicts.records import NO_EVIDENCE, UNCLEAR, NoVerdict, VerdictName
-from agendaparse.matching.verdicts.vocabulary import CALL_IN, NO_CHANGE
+from agendaparse.matching.verdicts.vocabulary import CALL_IN, NO_CHANGE, NUMBER_OF_WORD
 
 MAX_CONTEXT_CHARS = 200  # on each side of the word "recommendation"
 
@@ -141,7 +141,6 @@ _NAMED_BODY = regex.compile(r"(?:[A-Z][\w-]{1,20} ){1,5}(?:Committee|Panel|Board
 _REPORTS_A_CHANGE = regex.compile(
     r"(?i)\b(?:(?<!\bbe )(?:withdrew|withdrawn|amended|revised|corrected|deleted|removed)|should (?:\w+ )?read)\b"
 )
-_NUMBERS = {"one": "1", "two": "2", "three": "3", "four": "4", "five": "5", "six": "6"}
 _VERDICT_NAMES: tuple[VerdictName, ...] = ("rejected", "deferred", "amended", "adopted")
 
 
@@ -268,9 +267,8 @@ def _verb_around(before: str, after: str) -> VerdictName | NoVerdict:
         None if _OWN_VERB.match(after) else _VERB_BEFORE.search(before),
         _VERB_OF_TOPIC.match(rest) if _TOPIC.search(before) else None,
     )
-    for verb in filter(None, verbs):
-        return next(name for name in _VERDICT_NAMES if verb.groupdict().get(name))
-    return NO_EVIDENCE
+    verb = next(filter(None, verbs), None)
+    return next(name for name in _VERDICT_NAMES if verb.groupdict().get(name)) if verb else NO_EVIDENCE
 
 
 def _approval(before: str, after: str, rest: str, following: regex.Match[str] | None) -> VerdictName | NoVerdict:
@@ -292,5 +290,5 @@ def _labels(mention: regex.Match[str]) -> tuple[str, ...]:
         for start, text in zip(mention.starts(group), mention.captures(group), strict=True)
     )
     texts = (regex.sub(r"[() ]", "", text.lower()) for _, text in parts)
-    plain = ("to" if text in ("-", "–") else _NUMBERS.get(text, text) for text in texts)
+    plain = ("to" if text in ("-", "–") else str(NUMBER_OF_WORD.get(text, text)) for text in texts)
     return tuple(text for text in plain if text not in (",", "and", ",and", "&"))

@@ -27,7 +27,6 @@ _HEARS_A_CASE = regex.compile(
 )
 _HEADS_NOTES = regex.compile(r"(?i)\W*notes\s*(?::|$|•|\(?[a1][.)] )")
 _IS_RECOMMENDED = regex.compile(r"(?i)\b(is|are) (?:\w+ )?recommended(?! to (?:the )?(?:\w+ )?(?:council|cabinet))")
-_LABEL = regex.compile(r"^\(?\w{1,3}[.)] ")
 
 
 class Aim(Enum):
@@ -65,8 +64,13 @@ class Request(Statement):
     @cached_property
     def acts(self) -> list[Wording]:
         """The statements that decide something, unlike those that note or explain."""
-        texts = (_LABEL.sub("", text) for text in statements_in(self.text))
-        return [wording_of(text) for text in texts if has_act(text)]
+        return [wording_of(text) for text in statements_in(self.text) if self._is_act(text)]
+
+    def _is_act(self, statement: str) -> bool:
+        """After a decision, "and that the Clerk write to them" is another, whatever its verb."""
+        if statement.startswith("that ") and not self._starts_with_hearing:
+            return "notes" not in wording_of(statement).verbs
+        return has_act(statement)
 
     @cached_property
     def _starts_with_hearing(self) -> bool:
@@ -94,7 +98,7 @@ class Request(Statement):
         """Whether it asks the meeting to recommend something to another body. "Cabinet is recommended to" does not."""
         if self.clause.is_onward:
             return True
-        texts = (self.lead_in, f"{self.lead_in} {self.text}", *statements_in(self.text))
+        texts = (f"{self.lead_in} {self.text}", *statements_in(self.text))
         return any(sends_on(_IS_RECOMMENDED.sub(r"\1 asked", text)) for text in texts)
 
     @cached_property

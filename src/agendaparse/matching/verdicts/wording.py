@@ -7,7 +7,7 @@ from itertools import pairwise
 from typing import NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import DAY_WORDS, FULL_MONTHS, find_dates
+from agendaparse.grammar.dates import DAY_WORDS, FULL_MONTHS, find_dates, parse_time
 from agendaparse.grammar.numbers.sums import with_plain_sums
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import ONES, TENS
@@ -103,7 +103,6 @@ _PERIOD = regex.compile(
     rf"(?i)\b(\d{{1,3}}|{_TENS_AND_UNITS}|{'|'.join((*ONES, *TENS))})[ -](?:calendar |clear )?(day|month)s?\b"
 )
 _LONGER_UNITS = {"day": (7, "week"), "month": (12, "year")}
-_CLOCK = regex.compile(r"(?i)(\d+)(?:[.:](\d+))? ?([ap])?")
 _DETERMINERS = frozenset("the a an of any its previously".split())  # "the approved budget", "of refuse"
 _GOVERNING_VERBS = frozenset("note notes consider considers".split())  # what follows is their object
 _VERBS = frozenset[Role]({"approves", "notes", "considers", "refuses", "not", "defers", "onward"})
@@ -127,13 +126,11 @@ class Wording:
         negations: How many of these verbs refuse or deny.
     """
 
-    __slots__ = ("_present", "_roles", "negations", "terms", "verbs", "words")
+    __slots__ = ("negations", "terms", "verbs", "words")
 
     def __init__(self, words: tuple[Word, ...]) -> None:
         """Summarise some words."""
         self.words = words
-        self._roles = [word.role for word in words]
-        self._present = frozenset(self._roles)
         self.terms: Terms = frozenset([word.text for word in words if word.role in CONTENT])
         verbs = [word.role for word in words if word.role in _VERBS and word.rider is None]
         self.verbs = frozenset(verbs)
@@ -141,19 +138,15 @@ class Wording:
 
     def having(self, *roles: Role) -> Terms:
         """Return the words that have some roles."""
-        if self._present.isdisjoint(roles):
-            return frozenset()
         return frozenset([word.text for word in self.words if word.role in roles])
 
     def inside(self, *riders: Role | None) -> Terms:
         """Return the terms in some kinds of rider. None stands for the main statement."""
-        if self._present.isdisjoint(RIDERS) and None in riders:
-            return self.terms
         return frozenset([word.text for word in self.words if word.rider in riders and word.role in CONTENT])
 
     def count(self, role: Role) -> int:
         """Return how many words have a role."""
-        return self._roles.count(role)
+        return sum(word.role == role for word in self.words)
 
     def sequence(self) -> list[str]:
         """Return the terms in order, with their repeats."""
@@ -194,8 +187,7 @@ def _mark(word: Word, terms: Terms) -> str:
 def wording_of(text: str) -> Wording:
     """Read a text. A rider, such as "subject to a survey", lasts until the next one or until the main verb."""
     words = list(_with_main_verbs(_words_in(_with_plain_figures(_NUMBERING.sub("", text)))))
-    start = next((index for index, word in enumerate(words) if word.role in RIDERS), len(words))
-    return Wording((*words[:start], *_with_riders(words, start)))
+    return Wording(tuple(_with_riders(words)))
 
 
 def _with_main_verbs(words: Sequence[Word]) -> Iterator[Word]:
@@ -224,11 +216,11 @@ def _starts_predicate(before: Sequence[Word]) -> bool:
     return before[-1].text == "be" and before[0].text not in ("to", "will", "would", "may")
 
 
-def _with_riders(words: Sequence[Word], start: int) -> Iterator[Word]:
-    """The words from the first rider on, each with the rider that it is in."""
+def _with_riders(words: Sequence[Word]) -> Iterator[Word]:
+    """Each word with the rider that it is in."""
     rider: Role | None = None
-    main = list(words[:start])
-    for index, word in enumerate(words[start:], start):
+    has_subject = False
+    for index, word in enumerate(words):
         if word.role == "aside":
             rider = rider or "aside"
         elif word.role in RIDERS:
@@ -237,16 +229,15 @@ def _with_riders(words: Sequence[Word], start: int) -> Iterator[Word]:
             rider = None
         elif word.role in _VERBS and any(near.text == "be" for near in words[index - 1 : index + 2]):
             rider = None  # "that, subject to a survey, it be approved"
-        elif rider == "reason" and word.text == "," and not any(earlier.role in CONTENT for earlier in main):
+        elif rider == "reason" and word.text == "," and not has_subject:
             rider = None  # "having heard the objectors, to make the order"
-        if rider is None:
-            main.append(word)
-        yield Word(word.text, word.role, rider)
+        if rider is None and word.role in CONTENT:
+            has_subject = True
+        yield word._replace(rider=rider) if rider else word
 
 
 def _with_plain_figures(text: str) -> str:
-    if "month" in text or " day" in text or "-day" in text:
-        text = _PERIOD.sub(_in_longer_unit, text)
+    text = _PERIOD.sub(_in_longer_unit, text)
     if not _DIGIT.search(text):
         return text
     for found in reversed(find_dates(text) if _NUMERIC_DATE.search(text) else []):  # others are compared as words
@@ -277,27 +268,22 @@ def _words_in(text: str) -> list[Word]:
     for found in _PHRASE.finditer(text.lower()):
         role = cast("Role", found.lastgroup)
         start, end = found.span(role)
-        words.append(_word(text[start:end], start == 0) if role == "word" else _phrase(found[role], role))
+        if role == "word":
+            words.append(_word(text[start:end], start == 0))
+        else:
+            words.append(Word(_plain_form(found[role], role), role))
     return words
 
 
-@lru_cache(maxsize=8192)
-def _phrase(text: str, role: Role) -> Word:
-    return Word(_plain_form(text, role), role)
-
-
 def _plain_form(text: str, role: Role) -> str:
+    """One spelling for a figure or a label: "1250" for "1,250", and "option 2" for "option two"."""
     if role in ("number", "percentage"):
         return f"{_value_of(text):.12g}{'%' if role == 'percentage' else ''}"
-    if role == "option":
-        label = text.split()[-1]
-        return f"option {NUMBER_OF_WORD.get(label, label)}"
-    if role == "time" and (clock := _CLOCK.match(text)):
-        hour = int(clock[1]) % 12 + 12 if clock[3] == "p" else int(clock[1])
-        return f"{hour}:{clock[2] or '00'}"
-    if role == "appendix":
+    if role in ("option", "appendix"):
         label = text.partition(" ")[2].strip("'‘’")
-        return str(NUMBER_OF_WORD.get(label, label))
+        return f"{role} {NUMBER_OF_WORD.get(label, label)}"
+    if role == "time":
+        return str(parse_time(text) or text)
     return text
 
 
