@@ -275,3 +275,11 @@ def test_a_table_may_be_a_work_plan_only_if_it_would_give_one(
     ctx = context()
     resolve_kinds([paper], ctx)
     assert [note.code for note in ctx.diagnostics] == ["section-uncertain"] * count
+
+
+@pytest.mark.parametrize(("mark", "sentences", "kind"), [("?", 40, "other"), ("?", 2, "report"), ("", 40, "report")])
+def test_a_questionnaire_with_long_answers_is_not_a_table_of_data(mark: str, sentences: int, kind: str) -> None:
+    answer = "The change affects older people. " * sentences
+    rows = "".join(f"| Effect on group {number}{mark} | Some | {answer} |\n" for number in range(1, 5))
+    pack = parse_text(f"# Impact Assessment\n\n| People | Effect | Answer |\n| --- | --- | --- |\n{rows}")
+    assert [section.kind for section in pack.sections] == [kind]

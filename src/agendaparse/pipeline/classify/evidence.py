@@ -75,6 +75,7 @@ if TYPE_CHECKING:
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
 MAX_CAPTION_WORDS = 40  # of the heading, the key and the notes of a table
+MIN_ESSAY_CHARS = 1000  # in one cell; a commentary in a table of data is shorter
 MAX_MEMBERSHIP_CHARS = 2000  # of a paper that may be only a heading and a list of members
 MIN_LIST_LENGTH = 2  # people or items
 MAIN_LIST_POINTS = 2  # for such a list, where a detail such as the date has one
@@ -291,12 +292,14 @@ class KindEvidence:
 
     @property
     def is_data_tables(self) -> bool:
-        """Whether the paper is mostly tables of data, and not RAG tables, plans, matrices or charts."""
+        """Whether the paper is mostly tables of data, and not RAG tables, plans, matrices, charts or questionnaires."""
         if not _is_mostly_tables(self.paper) or self._is_titled_plan:
             return False
         if self._has_rag_table or not (self._report and self._report.tables):
             return False
-        return _is_mostly_tables(self.paper, excluding=self._ctx.guarded(find_matrices_and_charts, self.paper) or ())
+        charts = self._ctx.guarded(find_matrices_and_charts, self.paper) or ()
+        forms = (item for item in self.paper.items if isinstance(item, Table) and _is_questionnaire(item))
+        return _is_mostly_tables(self.paper, excluding=[*charts, *forms])
 
     @property
     def is_completed_form(self) -> bool:
@@ -385,6 +388,13 @@ def is_uncertain(paper: Paper) -> bool:
 def _is_mostly_tables(paper: Paper, excluding: Sequence[Table] = ()) -> bool:
     in_tables = sum(len(item.text) for item in paper.items if isinstance(item, Table) and item not in excluding)
     return 2 * in_tables >= sum(len(item.text) for item in paper.items)
+
+
+def _is_questionnaire(table: Table) -> bool:
+    """Whether a table asks several questions, and most of its text is in answers as long as several paragraphs."""
+    questions = sum("?" in row[0].text for row in table.rows if row)
+    essays = sum(len(cell.text) for cell in table.cells if len(cell.text) >= MIN_ESSAY_CHARS)
+    return questions > 1 and 2 * essays > len(table.text)
 
 
 def _may_be_log(paper: Paper) -> bool:
