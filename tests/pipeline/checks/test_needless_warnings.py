@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from agendaparse.models import Minutes, Person, Report, Section, SectionBlock, Table
+from agendaparse.models import Minutes, Person, Recommendation, Report, Section, SectionBlock, Table
 from agendaparse.pipeline.checks.completeness.attendance import check_attendees
 from agendaparse.pipeline.checks.completeness.decisions import check_decisions
 from agendaparse.pipeline.checks.completeness.minutes import check_minutes_outline
@@ -503,3 +503,29 @@ def test_the_kind_of_a_meeting_is_not_lost_text(kind):
         "1. Apologies\n\nNone.\n\n2. Pier\n\nRESOLVED that the pier be let."
     )
     assert [note.code for note in pack.diagnostics if note.code == "unclaimed-text"] == []
+
+
+def implausible(report, blocks=()):
+    return [found for found in check_report(report, blocks) if found.code == "value-implausible"]
+
+
+def test_a_recommendation_that_introduces_a_table_is_not_cut_short():
+    text = "To set the dues as shown below:"
+    report = Report(title="Harbour Dues", recommendations=[Recommendation(text=text)])
+    table = SectionBlock(kind="table", table=Table(columns=("Boat", "Due"), rows=(("Yacht", "£9"),)))
+    assert not implausible(report, [*paragraphs(text), table])
+    assert implausible(report, [*paragraphs(text, "The dues are low."), table])
+
+
+@pytest.mark.parametrize(("more", "count"), [("", 1), (" Council is asked to note: 2. the cost.", 0)])
+def test_several_lead_ins_belong_in_the_text_of_a_recommendation(more, count):
+    text = f"Council is asked to agree: 1. the dues.{more}"
+    assert len(implausible(Report(title="Harbour Dues", recommendations=[Recommendation(text=text)]))) == count
+
+
+@pytest.mark.parametrize(
+    ("author", "is_labelled", "count"), [("Cabinet", True, 0), (None, True, 1), ("Cabinet", False, 1)]
+)
+def test_a_labelled_title_may_start_like_the_line_of_an_author(author, is_labelled, count):
+    title = "Report of the Harbour Review"
+    assert len(implausible(Report(title=title, author=author, header={"Title": title} if is_labelled else {}))) == count

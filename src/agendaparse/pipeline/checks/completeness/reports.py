@@ -30,6 +30,7 @@ from agendaparse.pipeline.checks.completeness.printed import Blocks, first_line_
 from agendaparse.pipeline.checks.completeness.series import check_series, lost_clause
 from agendaparse.pipeline.checks.completeness.values import check_bodies, check_names, is_cut_short
 
+MAX_CHARS_BEFORE_REQUEST = 90  # in a lead-in, before words such as "is asked to"
 MAX_TITLE_WORDS = 60
 TITLE_LINE_CHARS = range(8, 80)
 COMPARED_CHARS = 50  # at the start of a clause
@@ -80,10 +81,10 @@ _TWO_CAPITALISED_WORDS = regex.compile(r"\b\p{Lu}[\p{L}.]{0,20} \p{Lu}[\p{L}’'
 _PERSONAL_EMAIL = regex.compile(r"\b(\p{L}{2,30})\.(\p{L}{3,30})\d*@")
 _LEAD_IN = regex.compile(
     r"""
-    .{0,90} \b
+    \b
     (?: recommends                                             # "The panel recommends that the council:"
       | (?:is|are) \  (?:recommended|asked|requested|invited)  # "Members are asked to:"
-    ) \  (?:to|that) \b .{0,30} :
+    ) \  (?:to|that) \b [^:]{0,30} :
     """,
     regex.VERBOSE,
 )
@@ -174,7 +175,7 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
         if contact.name and contact.email and _is_someone_elses(contact.email, contact.name):
             yield implausible("email address", contact.email, f"does not match {contact.name}", contact.where)
     for recommendation in report.recommendations:
-        if is_cut_short(recommendation.text):
+        if is_cut_short(recommendation.text) and not _ends_with_table(recommendation, blocks):
             yield cut_short("recommendation", recommendation.text, recommendation.where)
         elif fault := _fault_in(recommendation.text):
             yield implausible("recommendation", recommendation.text, fault, recommendation.where)
@@ -266,7 +267,7 @@ def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     title = report.title or ""
     is_long = len(title.split()) > MAX_TITLE_WORDS and not report.applications  # whose proposal is its title
     other = _NOT_A_TITLE.match(title)
-    is_other = other and not (other["body"] and _is_about_body(report))
+    is_other = other and not (other["body"] and _is_about_body(report)) and not _is_titled_as_report_of(report)
     if is_long or _LABEL_IN_TITLE.search(title):
         yield implausible("report title", title, "contains other parts of the title block", report.where)
     elif _MEMBERS_REPORT.match(title) and not report.recommendations:
@@ -275,6 +276,12 @@ def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
         yield implausible("report title", title, "looks like a label, a heading, a post or a committee", report.where)
     elif title and (line := _next_title_line(report, blocks)):
         yield implausible("report title", title, f"may continue with {quoted(line)}", report.where)
+
+
+def _is_titled_as_report_of(report: Report) -> bool:
+    """Whether a title such as "Report of the Harbour Review" has its own label, and the author is another line."""
+    is_labelled = report.author is not None and report.title in report.header.values()
+    return is_labelled and key_of(report.title).startswith(key_of("report of"))
 
 
 def _is_about_body(report: Report) -> bool:
@@ -311,9 +318,17 @@ def _is_someone_elses(email: str, name: str) -> bool:
     return not is_team and not any(stem in email.lower().partition("@")[0] for stem in stems)
 
 
+def _ends_with_table(recommendation: Recommendation, blocks: Blocks) -> bool:
+    """Whether the last words of a recommendation introduce a table, which is among the report's tables."""
+    above_tables = (block.text for block, below in pairwise(blocks) if block.text and below.table is not None)
+    return any(recommendation.text.endswith(text) for text in above_tables)
+
+
 def _fault_in(recommendation: str) -> str | None:
     """Describe why a recommendation appears to start or end in the wrong place, if it does."""
-    if _LEAD_IN.match(recommendation):
+    # Where several lead-ins say which clauses are to be noted and which approved, they all stay in the text.
+    starts = [lead_in.start() for lead_in in _LEAD_IN.finditer(recommendation)]
+    if len(starts) == 1 and starts[0] <= MAX_CHARS_BEFORE_REQUEST:
         return "starts with the words that introduce it"
     match = _NOT_IN_RECOMMENDATION.search(recommendation)
     return f"runs on into {quoted(match[0])}" if match else None
