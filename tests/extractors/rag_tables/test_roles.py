@@ -202,6 +202,7 @@ def test_scoring_criteria_give_no_rows(text):
         ("Indicators 2031/32", "Actual", "2031/32"),
         ("Indicators 2031/32 to 2034/35", "Actual", None),
         ("Indicators for the meeting of 3 May 2031", "Actual", None),
+        ("Changes since Quarter 2: results for Quarter 3", "Actual", "Quarter 3"),
     ],
 )
 def test_the_period_is_whole(title, header, period):

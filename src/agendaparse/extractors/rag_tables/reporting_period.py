@@ -32,6 +32,7 @@ _DEADLINE = regex.compile(
               (?<!\bthis\ report\b[^.]{0,120})                # but not "This report shows progress by the end of Q3"
               \ (?:the\ )?(?:end\ of\ )?(?:the\ )? \w+"""
 )
+_SINCE = regex.compile(r"(?i)\bsince\b[^,;:(–-]*")  # "Changes since Quarter 2" names an earlier period
 MAX_TITLE = 120  # characters
 OPENING_BLOCKS = 12  # of a paper, which hold its title
 
@@ -63,7 +64,7 @@ class PeriodFinder:
         """The period that is named nearest to a table."""
         columns = [column for role in _REPORTING if (column := found.structure.column(role)) is not None]
         titles = [title, *(block.text for block in found.headings), paper.title, paper.parent and paper.parent.title]
-        texts = [text for text in titles if text]
+        texts = [_SINCE.sub("", text) for text in titles if text]
         named = [period for text in (*(c.header for c in columns), *texts) for period in periods_in(text)]
         if named:
             return _with_year(self._fullest(named), texts)
