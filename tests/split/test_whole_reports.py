@@ -225,3 +225,37 @@ def test_the_numbered_bookmarks_of_a_stamped_report_are_no_items(first, pages):
 def test_a_title_page_with_a_sentence_goes_on_to_its_recommendations(sentence, second, count):
     first = f"{top()}\n{sentence}\n# Appendices\nAppendix 1 - Savings\nAppendix 2 - Fees"
     assert len(parse(first, second).sections) == count
+
+
+@pytest.mark.parametrize(("title", "count"), [("Harbour Dredging Contract", 1), ("Ferry Fares Review", 2)])
+def test_a_timetable_above_the_repeated_title_starts_no_paper(title, count):
+    text = f"""Harbours Committee
+
+4 June 2030
+
+Harbour Dredging Contract
+
+Report of: Director of Place
+
+Wards affected: All
+
+Recommendations
+
+1. That the contract be awarded to the lowest tenderer.
+
+2. That the cost be met from the reserve.
+
+Timetable
+
+Meeting    Date
+
+Harbours Committee    4 June 2030
+
+Council    17 July 2030
+
+{title}
+
+1. INTRODUCTION AND BACKGROUND
+
+1.1 {SENTENCE}"""
+    assert len(agendaparse.parse_text(text).sections) == count

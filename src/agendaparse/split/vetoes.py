@@ -13,6 +13,7 @@ from agendaparse.grammar.paper_lines import (
     dates_in,
 )
 from agendaparse.grammar.reports.appendices import heads_appendix
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split.candidates import MAX_LINES, PAGE_LINES
@@ -66,6 +67,7 @@ def _rules_for(here: Boundary) -> Iterator[tuple[Veto, Callable[[Boundary], bool
             yield Veto.AFTER_COVER, _follows_cover_lines
             yield Veto.CITED_MEETING, _cites_earlier_meeting
             yield Veto.REPEATED_TITLE, _repeats_title
+            yield Veto.REPEATED_TITLE, _ends_summary_sheet
         if not here.starts_page:
             yield Veto.ENTRY, _is_entry_of_plan
             yield Veto.ENTRY, _is_under_last_item
@@ -146,6 +148,17 @@ def _repeats_title(here: Boundary) -> bool:
     own = {item.text for item in lines.items[here.open_paper.first : here.open_paper.title_block.end]}
     new = (lines.features(at) for at in range(here.first, here.title_block.end) if lines.items[at].text not in own)
     return Labelled.TITLE in here.features and all(line - {Feature.EMPHASIS} == {Feature.FIRST_SECTION} for line in new)
+
+
+def _ends_summary_sheet(here: Boundary) -> bool:
+    """A timetable of meetings without a title or an author, and then the report's own title again."""
+    items = here.scan.lines.items
+    if not here.features.isdisjoint({Labelled.TITLE, Labelled.AUTHOR}) or here.title_block.end >= len(items):
+        return False
+    below = items[here.title_block.end].text
+    own = items[here.open_paper.first : here.open_paper.title_block.end]
+    may_be_title = line_kind(below) in ("subject", "person")  # many short titles have the shape of a name
+    return may_be_title and any(item.text == below for item in own)
 
 
 def _is_entry_of_plan(here: Boundary) -> bool:
