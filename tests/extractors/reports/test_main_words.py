@@ -194,3 +194,9 @@ def test_implications_by_their_main_word_and_their_neighbours(outline):
     found = read("".join(f"{heading.rstrip('*')}\n{PROSE}" for heading in headings))
     starred = [heading.strip("#* ") for heading in headings if heading.endswith("*")]
     assert [implication.kind for implication in found.implications] == starred
+
+
+@pytest.mark.parametrize("title", ["Recommendations Made in this Report", "Recommendations Set Out Below"])
+def test_a_participle_after_the_main_word_of_a_heading_does_not_hide_it(title):
+    found = report(f"Title: Harbour Plan\n# 1. Background\n1.1 It is old.\n# 2. {title}\n2.1 Approve the plan.")
+    assert [recommendation.text for recommendation in found.recommendations] == ["Approve the plan."]

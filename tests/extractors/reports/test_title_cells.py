@@ -279,3 +279,20 @@ def test_an_address_that_is_level_with_the_label_of_the_telephone_is_not_its_val
     rules = [*(rule(66, 520, y) for y in (78, 100, 170)), *(vertical_rule(x, 78, 170) for x in (66, 254, 520))]
     header = report_of([*layout_pages(page(runs, shapes=rules))[0].items, *BODY]).header
     assert "@" not in header.get("Tel", "")
+
+
+def test_a_row_of_two_markings_has_no_label():
+    found = read("*Open Report | *For Decision")
+    assert (found.status, found.exempt) == ("For Decision", False)
+    assert "Open Report" not in found.header
+    assert [part.heading for part in found.content] == ["Background"]
+
+
+def test_two_directors_in_one_cell_are_separated():
+    found = read("*Corporate Director / *Director: | Jo Fir, Chief Executive / Bo Elm, Director of Place")
+    assert found.author == "Jo Fir, Chief Executive; Bo Elm, Director of Place"
+
+
+def test_the_member_who_reports_is_the_portfolio_holder():
+    found = read("*Member Reporting | Councillor Ann Ash")
+    assert [holder.name for holder in found.portfolio_holders] == ["Ann Ash"]

@@ -1,8 +1,9 @@
 """Find what was decided in the record of a decision that one member or officer took alone."""
 
 from collections.abc import Iterator, Sequence
+from itertools import takewhile
 
-from agendaparse.document.blocks import Block
+from agendaparse.document import Block, RoleName
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, run_in_kind, with_text
 from agendaparse.extractors.reports.paragraphs import running_text_of
 from agendaparse.extractors.reports.structure import RecommendationText
@@ -22,7 +23,8 @@ def find_decision(flow: Flow) -> str | None:
         return None
     for index, item in enumerate(flow):
         if isinstance(item, Block) and (inline := after_decision_label(item.text)) is not None:
-            blocks = [with_text(item, inline), *_decision_blocks(flow[index + 1 :])]
+            following = takewhile(lambda block: not block.has_role(RoleName.TITLE), _decision_blocks(flow[index + 1 :]))
+            blocks = [with_text(item, inline), *following]
             text = running_text_of([block for block in blocks if not is_date_line(block.text)])
             if len(text.split()) >= _MIN_DECISION_WORDS:
                 return text

@@ -327,6 +327,11 @@ def _is_short_topic(text: str) -> bool:
     return len(text.split()) <= MAX_LABEL_WORDS and names_topic(text)
 
 
+def _is_named_amount(row: Sequence[Cell]) -> bool:
+    """Whether a row is "£40m | Borrowing". A clause of a resolution goes on in lower case: "£40m | being the sum"."""
+    return len(row) == 2 and _AMOUNT.fullmatch(row[0].text) is not None and row[1].text[0].isupper()
+
+
 def _is_text_in_columns(table: Table, rows: Rows) -> bool:
     """Whether a table only positions text: headings beside their sections, or words beside a picture."""
     if lists_implications(table):
@@ -337,7 +342,7 @@ def _is_text_in_columns(table: Table, rows: Rows) -> bool:
     kinds = [heading_kind(row[0].text) for row in rows]
     if "recommendations" in kinds[1:] and not {"purpose", "summary"}.isdisjoint(kinds):
         return True  # a whole report with side headings
-    if table.ruled or _has_header(rows):
+    if table.ruled or _has_header(rows) or all(map(_is_named_amount, rows)):
         return False
     values = [cell for row in rows for cell in row[1:]]
     if sum(FIGURE.fullmatch(cell.text) is not None for cell in values) >= _MIN_NUMERIC_SHARE * len(values):

@@ -29,7 +29,7 @@ from agendaparse.grammar.reports.labels import (
 )
 from agendaparse.grammar.reports.meeting_lines import title_case
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
-from agendaparse.grammar.reports.title_lines import line_kind, subject_after_form_name
+from agendaparse.grammar.reports.title_lines import is_status_line, line_kind, subject_after_form_name
 from agendaparse.grammar.text import fold
 
 _FIELD_OF_SECTION: dict[str, Field] = {
@@ -124,6 +124,8 @@ class _LabelGrid:
         """Read labels and values from left to right."""
         if len(cells) == 1:
             self._read_full_width(cells[0])
+            return
+        if _are_markings(cells):
             return
         open_label: Block | None = None
         has_value = False
@@ -302,6 +304,12 @@ class _LabelGrid:
             return None
         short = block.word_count <= MAX_LABEL_WORDS and not _is_always_value(text)
         return unknown or (LabelText(text.rstrip(" :"), "other", "", known=False) if short else None)
+
+
+def _are_markings(cells: Cells) -> bool:
+    """Whether a row only says who may read the report and what it is for: "Open report | For decision"."""
+    texts = [block.text for cell in cells for block in cell]
+    return len(texts) == 2 and is_release_status(texts[0]) and is_status_line(texts[1])
 
 
 def _with_field(label: LabelText) -> LabelText:

@@ -73,21 +73,13 @@ def find_background_papers(
     """Return the background papers, and the blocks in their list that are not entries."""
     papers = _PaperList()
     for entry in labels:
-        if entry.kind == "background_papers" or _is_closing_background(entry, labels):
+        if entry.kind == "background_papers":
             for block, text in zip(entry.blocks, entry.texts, strict=True):
                 papers.add(block, block.text if text == block.full_text else text)  # without its number or bullet
     for section in sections:
         if section.kind == "background_papers":
             papers.add_section(section)
     return papers.found, papers.rest
-
-
-def _is_closing_background(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool:
-    """Whether "Background information" is in the row next to the appendices. Elsewhere it heads narrative."""
-    if fold(entry.label) != "background information":
-        return False
-    row = entry.label_block.position.row
-    return any(other.kind == "appendices" and abs(other.label_block.position.row - row) == 1 for other in labels)
 
 
 def _listed_appendices(section: ReportSection, rest: list[Block]) -> Iterator[str]:

@@ -34,7 +34,7 @@ _MAIN_WORDS: tuple[tuple[Field, str, str], ...] = (
     ("contact", "officer", "contact"),
     ("title", "title subject", "report paper item"),
     ("committee", "maker taker body", "decision"),
-    ("portfolio_holder", "member holder", "cabinet executive portfolio"),
+    ("portfolio_holder", "member holder", "cabinet executive portfolio reporting"),
     ("classification", "classification class", "report paper item document decision information security access"),
     ("classification", "access", "information"),
     ("appendices", "appendix appendices attachment enclosure", ""),

@@ -17,7 +17,9 @@ Subject = Literal["recommendations", "decision", "advice", "appendices", "backgr
 """`decision`, `advice` and `background` head recommendations, implications and papers in only some reports."""
 
 _MAX_CHARS = 200
-_PREPOSITIONS = frozenset(words_of("about against as at by for from in into on regarding to under upon which with"))
+_PREPOSITIONS = frozenset(
+    words_of("about above against as at below by for from in into on regarding to under upon which with")
+)
 _JOINTS = frozenset(("and", "or", "of", "-", ":"))
 _LIKE_AND = regex.compile(r",\s|(?<=\bmatters?)\sfor\s", regex.IGNORECASE)  # "Matters for Decision"
 _SUBJECTS: dict[str, Subject] = {
@@ -29,8 +31,10 @@ _SUBJECTS: dict[str, Subject] = {
 _PAPERS = frozenset(("paper", "document", "documentation"))
 _FINANCE = frozenset(("finance", "financial", "resource"))
 _LAW = frozenset(("legal", "law"))
-_STATUTORY = _FINANCE | _LAW | {"151", "s151", "equality", "diversity"}
+_EQUALITY = frozenset(("equality", "diversity"))
+_STATUTORY = _FINANCE | _LAW | _EQUALITY | {"151", "s151"}
 _ADVISERS = STAFF_POSTS.union(words_of("partner service team department directorate"))
+_IRREGULAR_PARTICIPLES = frozenset(words_of("made given sought put set out"))  # "set out"
 _UNDECIDED = frozenset(("proposed", "recommended", "draft"))
 _DECISIONS = frozenset(("decision", "resolution", "action"))
 
@@ -74,6 +78,13 @@ def adviser_of(heading: str) -> Literal["finance", "law"] | None:
     return "law" if first in _LAW else None
 
 
+def statutory_subjects(heading: str) -> set[str]:
+    """Which of "finance", "law" and "equality" a heading names anywhere."""
+    words = words_of(heading)
+    named = {"finance": _FINANCE, "law": _LAW, "equality": _EQUALITY}
+    return {subject for subject, subject_words in named.items() if not subject_words.isdisjoint(words)}
+
+
 def is_about_finance(heading: str) -> bool:
     """Whether a heading has finance as a subject, and names no officer: "Financial and Design Considerations"."""
     words = words_of(heading)
@@ -89,6 +100,10 @@ def _noun_phrases(heading: str) -> list[list[str]]:
     for word in takewhile(lambda word: word not in _PREPOSITIONS, words):
         if word in _JOINTS:
             phrases.append([])
-        elif word.isalpha() and word not in ("s", "the") and not (phrases[-1] and word.endswith("ed")):
+        elif word.isalpha() and word not in ("s", "the") and not (phrases[-1] and _is_participle(word)):
             phrases[-1].append(word)
     return [phrase for phrase in phrases if phrase]
+
+
+def _is_participle(word: str) -> bool:
+    return word.endswith("ed") or word in _IRREGULAR_PARTICIPLES

@@ -63,7 +63,7 @@ def _continues_heading(entry: LabelledValue, segments: Segmentation) -> bool:
 
 def _responsible_directors(labels: Sequence[LabelledValue], lines: Sequence[str]) -> Iterator[str]:
     """The directors after known or unknown labels. One who is also a contact comes last."""
-    fields = [(entry.label, entry.value) for entry in labels if entry.kind == "other"]
+    fields = [(entry.label, _with_authors_separated(entry)) for entry in labels if entry.kind == "other"]
     fields += [(label.label, label.value) for label in map(read_unknown_label, lines) if label is not None]
     fields += [(entry.label, entry.value) for entry in labels if entry.kind == "contact"]
     return (value for label, value in fields if _names_responsible_director(label, value))

@@ -110,7 +110,9 @@ def unused_lines(segments: Segmentation, block: TitleBlock) -> list[Block]:
 
 def _is_used(line: Block, block: TitleBlock) -> bool:
     text = line.text
-    if line.has_role(RoleName.TITLE) or text == block.title or (block.author is not None and block.author in text):
+    if line.has_role(RoleName.TITLE) or text in (block.title, block.status):
+        return True
+    if block.author is not None and block.author in text:
         return True
     if line_kind(text) in ("council", "form", "release") or is_date_line(text) or item_stamp(text):
         return True

@@ -13,6 +13,7 @@ from agendaparse.extractors.reports.sections import LabelledValue, ReportSection
 from agendaparse.extractors.reports.title_block.unlabelled import (
     choose_lines,
     full_title,
+    is_function_with_date,
     is_running_head,
 )
 from agendaparse.grammar import lazy_regex as regex
@@ -27,7 +28,7 @@ from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.posts import has_job_word, is_name
 from agendaparse.grammar.reports.labels import is_generic_title, label_field, starts_with_report_of
-from agendaparse.grammar.reports.meeting_lines import body_and_date, is_date_line, parse_author_line
+from agendaparse.grammar.reports.meeting_lines import body_and_date, body_words, is_date_line, parse_author_line
 from agendaparse.grammar.reports.title_lines import (
     body_before_month,
     body_in_form_name,
@@ -90,6 +91,8 @@ def read_identity(segments: Segmentation, listed_title: str | None, chooser: Fie
     if choice.meeting is not None:
         text = choice.meeting.text
         body, line_date = read_meeting_line(text)
+        if body is None and is_function_with_date(text):
+            body, line_date = body_words(text), body_and_date(text)[1]
         committee = chooser.choose("committee", [body or body_in_form_name(text) or body_before_month(text) or text])
         date = date or line_date
     if choice.title is not None:

@@ -1,0 +1,59 @@
+"""The officers' advice, their details and the record at the end of a report."""
+
+import pytest
+
+from tests.extractors.reports.build import heading, items, report, report_of
+from tests.extractors.reports.test_title_cells import grid
+
+TOP = "Report to: Cabinet\nTitle: Harbour Plan\n# 1. Background\n1.1 The channel has silted up.\n"
+
+
+def advice(title, subheading):
+    found = report(f"{TOP}# 2. {title}\n2.1 It costs £9,000.\n## {subheading}\n2.2 A licence is needed.")
+    return [implication.text for implication in found.implications]
+
+
+@pytest.mark.parametrize("subheading", ["Director of Legal and Governance", "Head of Law", "Legal"])
+def test_each_adviser_under_a_joint_heading_gives_an_implication(subheading):
+    assert advice("Financial and Legal Implications", subheading) == ["It costs £9,000.", "A licence is needed."]
+
+
+@pytest.mark.parametrize(
+    ("title", "subheading"),
+    [
+        ("Financial Implications", "Director of Finance"),
+        ("Financial and Legal Implications", "Head of Harbours"),
+        ("Financial and Legal Implications", "Financial Year 2031"),
+    ],
+)
+def test_another_subheading_only_divides_the_advice(title, subheading):
+    assert advice(title, subheading) == [f"It costs £9,000. {subheading} A licence is needed."]
+
+
+@pytest.mark.parametrize("label", ["Chief Officer", "Director"])
+def test_a_senior_officer_among_the_contacts_keeps_name_and_number(label):
+    found = report(
+        f"""{TOP}Report Author: Bo Elm - Harbour Manager
+        Tel: 01632 960111
+        {label}: Jo Fir - Director of Place
+        Tel: 01632 960222"""
+    )
+    assert [(officer.name, officer.telephone) for officer in found.contact_officers] == [
+        ("Bo Elm", "01632 960111"),
+        ("Jo Fir", "01632 960222"),
+    ]
+
+
+def test_the_closing_record_keeps_its_heading_and_the_rows_that_no_field_holds():
+    record = grid(
+        "*Report deadline | 2 May 2030",
+        "*Key decision report | Yes",
+        "*Background information / *Harbour studies | Survey of the Channel",
+        "*Appendices | Appendix 1 - Chart",
+    )
+    found = report_of([*items(TOP), heading("Report History"), record])
+    assert [paragraph.text for paragraph in found.section("Report History").paragraphs] == [
+        "Report deadline 2 May 2030"
+    ]
+    assert [paper.title for paper in found.background_papers] == ["Survey of the Channel"]
+    assert (found.key_decision, found.appendices) == (True, ("Appendix 1 - Chart",))
