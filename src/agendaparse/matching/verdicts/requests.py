@@ -27,6 +27,7 @@ _HEARS_A_CASE = regex.compile(
 )
 _HEADS_NOTES = regex.compile(r"(?i)\W*notes\s*(?::|$|•|\(?[a1][.)] )")
 _IS_RECOMMENDED = regex.compile(r"(?i)\b(is|are) (?:\w+ )?recommended(?! to (?:the )?(?:\w+ )?(?:council|cabinet))")
+_LABEL = regex.compile(r"^\(?\w{1,3}[.)] ")
 
 
 class Aim(Enum):
@@ -67,10 +68,11 @@ class Request(Statement):
         return [wording_of(text) for text in statements_in(self.text) if self._is_act(text)]
 
     def _is_act(self, statement: str) -> bool:
-        """After a decision, "and that the Clerk write to them" is another, whatever its verb."""
-        if statement.startswith("that ") and not self._starts_with_hearing:
+        """After a decision, "and that the Clerk write" or "(b) enlarge it" is another, whatever its verb."""
+        is_part = statement.startswith("that ") or _LABEL.match(statement)
+        if is_part and not self._starts_with_hearing:
             return "notes" not in wording_of(statement).verbs
-        return has_act(statement)
+        return has_act(_LABEL.sub("", statement))
 
     @cached_property
     def _starts_with_hearing(self) -> bool:
