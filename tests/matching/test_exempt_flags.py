@@ -130,6 +130,7 @@ def test_a_word_in_the_subject_is_no_mark(title):
         "Pier Lease Exempt Appendices",
         "Exempt Cabinet Report",
         "Confidential Staffing Report",
+        "Confidential Pay Review",
         "Confidential Staffing Committee Minutes",
         "Confidential Briefing on the Pier",
         "Bids exempt under paragraph 3",
@@ -137,6 +138,9 @@ def test_a_word_in_the_subject_is_no_mark(title):
         "Private and Confidential Pay Review",
         "Confidential and Legally Privileged",
         "CONFIDENTIAL Pay Review",
+        "EXEMPT Pay Review",
+        "Strictly Confidential Pay Policy",
+        "Exempt and Legally Privileged",
         "Pay Review not for publication",
     ],
 )

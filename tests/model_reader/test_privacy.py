@@ -117,7 +117,7 @@ def test_hidden_text_is_not_sent(tmp_path, hidden):
     [
         ("Pier", "Is this paper restricted? | Yes", False),
         ("Pier", "Exempt: | No", True),
-        ("Confidential Pay Report", "Wards: | All", False),
+        ("Confidential Pay Review", "Wards: | All", False),
         ("Confidential Reporting Policy", "Wards: | All", True),
         ("Exempt Housing Review", "Classification: | Open", True),
     ],

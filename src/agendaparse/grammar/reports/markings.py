@@ -50,16 +50,17 @@ _PAPER = rf"""
         (?! \ (?!(?:to|of|on|for)\b) \p{{L}}{{2}} )  # but not "Confidential Information Policy"
       | {APPENDICES} )
 """
-_MARK_IN_TITLE = regex.compile(  # Before any other noun, the word is part of the subject: "Exempt Accommodation"
+_PUBLIC_RULES = r"(?:polic(?:y|ies)|procedures?|code|guidance)"  # "Confidential Reporting Policy"
+_MARK_IN_TITLE = regex.compile(  # Before any other noun, "exempt" is part of the subject: "Exempt Accommodation"
     rf"""
       {_NOT_FOR_PUBLICATION}
     | {_WORD} (?! ['’"”]? [\ -] \p{{L}} )                                   # Pier Lease (Exempt)
     | {_WORD} \ (?:{BODY_NOUN}\ )? {_PAPER}                                 # Exempt Cabinet Report
-    | (?=confidential) {_WORD} \ (?: \w+\ {_PAPER} | (?:\w+\ ){{2,3}} minutes )  # Confidential Pay Report
+    | (?=confidential) {_WORD} (?! .* \b{_PUBLIC_RULES}\b )                 # Confidential Pay Review
     | {_WORD} \ (?: under | by\ virtue | para(?:graph)?s? | from\ publication ) \b  # Exempt under paragraph 3
-    | \b (?:strictly|highly|commercially|private\ (?:and|&)) \ confidential  # Strictly Confidential Pay Review
-    | {_WORD} \ (?:and|&) \ (?:\w+ly\ )? \w+ $                              # Confidential and Legally Privileged
-    | {_WORD} (?-i: (?<=\p{{Lu}}) \ \p{{L}}\p{{Ll}} )                       # CONFIDENTIAL Pay Review
+    | \b (?:strictly|highly|commercially|private\ (?:and|&)) \ confidential  # Strictly Confidential Pay Policy
+    | {_WORD} \ (?:and|&) \ (?:\w+ly\ )? \w+ $                              # Exempt and Legally Privileged
+    | {_WORD} (?-i: (?<=\p{{Lu}}) \ \p{{L}}\p{{Ll}} )                       # EXEMPT Pay Review
     """,
     regex.IX,
 )
