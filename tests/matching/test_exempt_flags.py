@@ -114,6 +114,7 @@ def test_sections(sections, fields, expected):
         "Confidential Information Policy",
         "Vehicles Exempt from Parking Charges",
         "Exempt and Supported Housing in Elmbury",
+        "VAT Exempt Activities",
     ],
 )
 def test_a_word_in_the_subject_is_no_mark(title):
@@ -142,13 +143,25 @@ def test_a_word_in_the_subject_is_no_mark(title):
         "Strictly Confidential Pay Policy",
         "Exempt and Legally Privileged",
         "Pay Review not for publication",
+        "Exempt Legal Advice",
+        "EXEMPT TENDER EVALUATION",
+        "Appendix B - Exempt Financial Information",
+        "Exempt Information Annex",
+        "Bids Exempt from Disclosure",
+        "EXEMPT Housing Land Sale",
+        "Confidential Advice on Parking Policy",
+        "Confidential Appendix 2 Pay Policy",
+        "Confidential Code of Conduct Investigation",
     ],
 )
 def test_a_word_beside_the_subject_is_a_mark(title):
     assert flagged(section("appendix", title, *TEXT)).sections[0].exempt
 
 
-@pytest.mark.parametrize("fields", [{"name": "exempt-pier-lease.pdf"}, {"title": "Confidential Pier Lease"}])
+@pytest.mark.parametrize(
+    "fields",
+    [{"name": "exempt-pier-lease.pdf"}, {"title": "Confidential Pier Lease"}, {"name": "Exempt Housing Sale.pdf"}],
+)
 def test_a_word_that_only_the_name_of_a_file_has_is_a_mark(fields):
     assert flagged(section("report", "Pier Lease"), **fields).sections[0].exempt
 
@@ -247,6 +260,8 @@ def flags_of(*paragraphs, title="Staffing", later=("Rents",)):
         "The Chair thanked the speakers. The Council sat in closed session to hear the bids.",
         "The Chair thanked the speakers. In closed session, the Council went on.",
         "The Harbour Committee then met in private.",
+        "The Committee now met in private.",
+        "At 8.10 pm, the Committee met in private session.",
         "The Harbour Committee met in private session to consider the next item.",
         "Members considered the following item in private.",
         "RESOLVED that the public be excluded and be instructed to withdraw.",
@@ -280,6 +295,8 @@ def test_a_closing_covers_the_next_minute(sentence):
         ["The Staffing Committee met in private session to hear the appeal."],
         ["The Committee met in private session in March."],
         ["Members met in private with the developer."],
+        ["A resident asked why the Cabinet now met in private."],
+        ["Before the meeting, Members met in private to agree their questions."],
         ["Members met in private session before the meeting."],
         ["The Panel then met in private to reach its decision."],
         ["The Board went into private session at the June meeting."],

@@ -61,8 +61,9 @@ _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe 
     | \b (?: (?:resolved|agreed) \s to \s (?:take|consider|discuss|hear) | took | considered | discussed | heard ) \s
       (?:the\s)? {_THIS_BUSINESS} \s {_IN_PRIVATE}
     # A named committee that "met" is usually another, whose work is being reported.
-    | (?:^|[,.]\s) (?:the\s)? {_THOSE_MEETING} \s {_MET_IN_PRIVATE}
-    | \b (?:then|now) \s {_MET_IN_PRIVATE}
+    | (?:^|\.\s) (?:the\s)? {_THOSE_MEETING} \s (?:now\s)? {_MET_IN_PRIVATE}
+    | ,\s (?:the\s)? {_THOSE_MEETING} \s {_MET_IN_PRIVATE} (?<=session)  # but not "On 3 May, Members met in private"
+    | \b then \s {_MET_IN_PRIVATE}
     | \b {_MET_IN_PRIVATE} \s (?:to\s\w+|for) \s (?:the\s)? {_THIS_BUSINESS} \b
     | \b (?: {_THIS_BUSINESS} | this\swas ) \s [^.;]{{0,40}}  # The next item was heard in private
       \b (?:taken|considered|discussed|heard|held|conducted|dealt\swith|took\splace) \s {_IN_PRIVATE}

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise, starmap
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.answers import is_option, parse_yes_no, ticked_option
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, SECOND_PART
@@ -43,24 +42,20 @@ _MARKING = regex.compile(
 )
 _WORD = r"(?<!non[\ -]|not\ ) \b (?:confidential|exempt) \b"
 _WORD_AND_NEXT = regex.compile(rf"{_WORD} \W+ \w+", regex.IX)
-_PAPER = rf"""
-    (?: (?:report|minutes|{APPENDIX}) \b
-      | (?: paper | document | information | draft | agenda | pack | supplement | addendum | briefing | note | copy
-          | version | session | item ) s? \b
-        (?! \ (?!(?:to|of|on|for)\b) \p{{L}}{{2}} )  # but not "Confidential Information Policy"
-      | {APPENDICES} )
+_SUBJECT = rf"""
+      confidential (?: [\ /(),]+ (?!(?:on|of|to|for|in|about|under|report|minutes|{APPENDIX})\b) \w+ ){{1,3}}
+      \)? \ (?:polic(?:y|ies)|procedures?|code|guidance) \b                     # Confidential Reporting Policy
+    | exempt ['’"”]? \ (?:(?:and\ )?supported\ )?
+      (?:accommodation|housing|dwellings|vehicles|charit(?:y|ies)|supplies) \b  # Exempt Accommodation
+    | exempt \ from \ (?! publication | disclosure | (?:the\ )?(?:press|public) )  # Vehicles Exempt from Charges
+    | (?<=\b(?:vat|tax)[\ -]) exempt
 """
-_PUBLIC_RULES = r"(?:polic(?:y|ies)|procedures?|code|guidance)"  # "Confidential Reporting Policy"
-_MARK_IN_TITLE = regex.compile(  # Before any other noun, "exempt" is part of the subject: "Exempt Accommodation"
+_MARK_IN_TITLE = regex.compile(  # Sending cannot be undone, so the word is a mark unless its subject is a known one
     rf"""
       {_NOT_FOR_PUBLICATION}
-    | {_WORD} (?! ['’"”]? [\ -] \p{{L}} )                                   # Pier Lease (Exempt)
-    | {_WORD} \ (?:{BODY_NOUN}\ )? {_PAPER}                                 # Exempt Cabinet Report
-    | (?=confidential) {_WORD} (?! .* \b{_PUBLIC_RULES}\b )                 # Confidential Pay Review
-    | {_WORD} \ (?: under | by\ virtue | para(?:graph)?s? | from\ publication ) \b  # Exempt under paragraph 3
+    | (?!{_SUBJECT}) {_WORD}                                                # Exempt Legal Advice
     | \b (?:strictly|highly|commercially|private\ (?:and|&)) \ confidential  # Strictly Confidential Pay Policy
-    | {_WORD} \ (?:and|&) \ (?:\w+ly\ )? \w+ $                              # Exempt and Legally Privileged
-    | {_WORD} (?-i: (?<=\p{{Lu}}) \ \p{{L}}\p{{Ll}} )                       # EXEMPT Pay Review
+    | {_WORD} (?-i: (?<=\p{{Lu}}) \ \p{{L}}\p{{Ll}} )                       # EXEMPT Housing Land Sale
     """,
     regex.IX,
 )
@@ -69,7 +64,7 @@ _PART_2_PAPER = regex.compile(  # "Part 2 Appendix A - Bids"
 )
 _PART_2_OF_APPENDIX = regex.compile(rf"{APPENDIX} (?:\ \w{{1,3}})? [\s:(–—-]+ {SECOND_PART} \W*", regex.IX)
 _PART_2 = regex.compile(SECOND_PART, regex.IGNORECASE)
-_JOINER = regex.compile(r"_|\b-\b")  # between the words of a file's name
+_JOINER = regex.compile(r"_|(?<=\S)-(?=\S)")  # between the words of a file's name
 _AFTER_TITLE = regex.compile(rf"(?:\(|\s[–—-]\s) (?:confidential|exempt|{_NOT_FOR_PUBLICATION}) \)?$", regex.IX)
 _APPENDIX = rf"(?:the\ )?(?:{APPENDIX}|{APPENDICES})\b[^.]{{0,20}}"
 _IS_EXEMPT = r"""\ (?:is|are|contains?)\ (?:\w+ly\ )?
@@ -227,7 +222,7 @@ def withholds_appendix(text: str) -> bool:
 def marks_name(name: str, printed: Iterable[str]) -> bool:
     """Whether the name of a paper or a file has a marking. `printed` is its text.
 
-    "Exempt" before a subject is one only if it was added: "Exempt Pier Lease.pdf", for a paper called "Pier Lease".
+    A known subject has one only if it was added: "Exempt Housing Sale.pdf", for a paper called "Housing Sale".
     """
     name = _JOINER.sub(" ", name)
     if _MARK_IN_TITLE.search(name):
