@@ -125,7 +125,8 @@ def _borrow(request: Request, passage: Passage, owner: Request, answers: dict[Re
         answers[request] = Answer([passage], owner.terms | owned.explained, is_borrowed=True)
         owned.explained |= request.terms
         return True
-    is_spare = passage not in parts_of(owner, owned.passages)
+    is_repeat = passage.terms == owned.passages[0].terms
+    is_spare = not is_repeat and passage not in parts_of(owner, owned.passages)
     if is_spare and passage.terms <= request.terms | request.understood:
         answers[request] = Answer([passage], is_borrowed=True)
         return True

@@ -62,7 +62,8 @@ def _turns_down(request: Request, passage: Passage, known: Terms) -> VerdictName
         return None
     if passage.negations > asked_negations:
         return "rejected" if _denies(request, passage) else None
-    return "rejected" if request.terms <= passage.terms else None  # it allows what was to be refused
+    is_allowed = request.terms <= passage.terms or ("refuses" in request.verbs and "approves" in passage.verbs)
+    return "rejected" if is_allowed else None
 
 
 def _denies(request: Request, denial: Passage) -> bool:

@@ -368,11 +368,11 @@ def _misprints(missing: Terms, extra: Terms) -> Iterator[str]:
 
 def _abbreviations(terms: Terms, other: Wording) -> Iterator[str]:
     """Each term that is made of the initials of a name in another text, and the words of that name."""
-    names = [word.text for word in other.words if word.role == "name"]
-    initials = "".join(name[0] for name in names)
-    for term in terms:
-        if len(term) >= MIN_INITIALS and (start := initials.find(term)) >= 0:
-            yield from (term, *names[start : start + len(term)])
+    for own in (other.words, [word for word in other.words if word.role == "name"]):  # "ToR" has its small word
+        initials = "".join(word.text[:1] or " " for word in own)
+        for term in terms:
+            if len(term) >= MIN_INITIALS and (start := initials.find(term)) >= 0 and own[start].role == "name":
+                yield from (term, *(word.text for word in own[start : start + len(term)]))
 
 
 def _may_be_restated(before: Terms, after: Terms, difference: Difference) -> bool:

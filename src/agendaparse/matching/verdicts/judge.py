@@ -147,13 +147,14 @@ def _all_approved(request: Request, evidence: Evidence) -> Finding:
 
 
 def _all_turned_down(request: Request, evidence: Evidence) -> Finding:
-    """The minutes have "the recommendation was lost". If anything was then decided, that may mean one clause."""
+    """The minutes have "the recommendation was lost". If anything else was decided, that may mean one clause."""
     general = evidence.by_reference.general
     if name_of(general) != "rejected":
         return general
     if len(evidence.requests) == 1:
         return UNCLEAR if evidence.answers[request].passages else general
-    return UNCLEAR if evidence.passages else general
+    only_rejects = all(passage.negations and mentions_recommendation(passage.text) for passage in evidence.passages)
+    return general if only_rejects else UNCLEAR
 
 
 def _report_approved(request: Request, evidence: Evidence) -> Finding:

@@ -27,6 +27,7 @@ _HEARS_A_CASE = regex.compile(
 )
 _HEADS_NOTES = regex.compile(r"(?i)\W*notes\s*(?::|$|•|\(?[a1][.)] )")
 _IS_RECOMMENDED = regex.compile(r"(?i)\b(is|are) (?:\w+ )?recommended(?! to (?:the )?(?:\w+ )?(?:council|cabinet))")
+_REASONS_FOLLOW = regex.compile(r"(?i)\b(?:reasons?|grounds|because) ?:")
 _LABEL = regex.compile(r"^\(?\w{1,3}[.)] ")
 
 
@@ -70,9 +71,14 @@ class Request(Statement):
     def _is_act(self, statement: str) -> bool:
         """After a decision, "and that the Clerk write" or "(b) enlarge it" is another, whatever its verb."""
         is_part = statement.startswith("that ") or _LABEL.match(statement)
-        if is_part and not self._starts_with_hearing:
+        if is_part and not (self._starts_with_hearing or self._lists_reasons):
             return "notes" not in wording_of(statement).verbs
         return has_act(_LABEL.sub("", statement))
+
+    @cached_property
+    def _lists_reasons(self) -> bool:
+        """Whether its parts follow words such as "for the following reasons:"."""
+        return _REASONS_FOLLOW.search(self.text) is not None
 
     @cached_property
     def _starts_with_hearing(self) -> bool:
