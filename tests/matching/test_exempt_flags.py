@@ -299,6 +299,8 @@ def test_a_closing_covers_the_next_minute(sentence):
         ["Before the meeting, Members met in private to agree their questions."],
         ["Members met in private session before the meeting."],
         ["The Panel then met in private to reach its decision."],
+        ["The Sub-Committee then met in private to consider the application."],
+        ["The Sub-Committee then met in private to weigh the evidence."],
         ["The Board went into private session at the June meeting."],
         ["The Board went into private session on 4 February."],
         ["It was agreed that it was not necessary to go into private session."],

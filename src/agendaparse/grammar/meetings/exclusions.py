@@ -51,7 +51,8 @@ _THOSE_MEETING = f"(?:meeting|members|{BODY_NOUN}|{CLLRS})"
 _MET_IN_PRIVATE = rf"""
     (?:met|sat|convened) \s {_IN_PRIVATE}
     (?! \s (?: with | before | prior | earlier                                   # at a gathering of their own
-             | to \s (?: deliberate | \w+ \s (?:its|their|a) \s decision ) ) \b )  # which is then given in public
+             | to \s (?: deliberate | \w+ \s (?:its|their|a) \s decision       # which is then given in public
+                       | \w+ \s the \s (?:application|evidence) ) ) \b )
 """
 _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe its parts
     rf"""
