@@ -125,9 +125,9 @@ def test_a_summary_lists_all_red_rows_before_the_first_amber_ones() -> None:
 
 def test_a_report_starts_with_its_summary_and_recommendations() -> None:
     report = Report(author="Clerk", executive_summary="It leaks.", recommendations=[{"to": "Cabinet", "text": "Mend."}])
-    for text in (printed(report), str(report)):
-        words = " ".join(text.split())
-        assert words == "Report Clerk It leaks. [Recommendation to Cabinet] Mend. No financial implications were read."
+    opening = "Report Clerk It leaks. [Recommendation to Cabinet] Mend."
+    assert " ".join(str(report).split()) == opening
+    assert " ".join(printed(report).split()) == f"{opening} No financial implications were read."  # a pack's summary
 
 
 def test_notes_share_one_line_and_warnings_keep_their_message() -> None:
