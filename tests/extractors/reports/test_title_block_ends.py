@@ -23,6 +23,11 @@ def test_a_subject_is_not_such_a_body(line):
     assert report(f"# {line}\nReport of the Director of Place\n# Quay Works\n{BODY}").committee is None
 
 
+def test_the_only_title_is_not_such_a_body():
+    found = report(f"Internal Audit 31 March 2031\n{BODY}")
+    assert (found.title, found.committee) == ("Internal Audit 31 March 2031", None)
+
+
 @pytest.mark.parametrize(("below", "is_heading"), [("", False), ("The quay is old.\n", True)])
 def test_a_line_directly_above_the_summary_heads_nothing(below, is_heading):
     found = report(f"To: Cabinet\n# Quay Works\n# Northern Basin\n{below}{BODY}")

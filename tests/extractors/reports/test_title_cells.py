@@ -296,3 +296,9 @@ def test_two_directors_in_one_cell_are_separated():
 def test_the_member_who_reports_is_the_portfolio_holder():
     found = read("*Member Reporting | Councillor Ann Ash")
     assert [holder.name for holder in found.portfolio_holders] == ["Ann Ash"]
+
+
+def test_recommendations_in_the_cell_of_the_title_are_no_part_of_it():
+    cell = "TITLE: Harbour Budget / RECOMMENDATION: That Council agrees the budget. | Item 4"
+    found = report_of([grid("*Committee | Cabinet", "*Wards | All", cell), *BODY])
+    assert (found.title, [one.text for one in found.recommendations]) == (TITLE, ["That Council agrees the budget."])

@@ -13,7 +13,7 @@ from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.answers import KEY_TYPES, is_option, read_key_decision_line
 from agendaparse.grammar.reports.field_lines import has_answer, has_typical_value
-from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading, read_heading
+from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading, read_heading, split_run_in
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS, Field
 from agendaparse.grammar.reports.labels import (
     LabelText,
@@ -217,6 +217,8 @@ class _LabelGrid:
             if label is not None and self._is_label_in_cell(label, cell, index):
                 block.field_label = _with_field(label) if is_above_value or label.value else label
                 open_label = block
+            elif _starts_recommendations(block):
+                open_label = None
             elif open_label is not None:
                 block.value_of = open_label
         labelled = ((block, block.field_label) for block in cell if block.field_label is not None)
@@ -438,6 +440,12 @@ def _label_by_position(text: str) -> LabelText | None:
     if _is_always_value(text) or read_heading(text) is not None:
         return None
     return LabelText(text.rstrip(" :"), "other", "", known=False)
+
+
+def _starts_recommendations(block: Block) -> bool:
+    """Whether a paragraph starts with their heading, and so is no further line of the value above it."""
+    run_in = split_run_in(block.text)
+    return run_in is not None and heading_kind(run_in[0]) == "recommendations"
 
 
 def _is_always_value(text: str) -> bool:
