@@ -137,6 +137,8 @@ def is_name_list(text: str) -> bool:
 def is_one_voter(text: str) -> bool:
     """Return whether a line or cell has the form of one name, whatever its words: "South", "Elm, B", "Cllr A Ash"."""
     name = _LEADING_TITLE.sub("", without_brackets(text)).strip(" ,;")
+    if len(name) == 1:  # a mark in a grid of votes
+        return False
     if len(name.split()) > MAX_NAME_WORDS or has_digits(name) or ":" in name or not is_name_list(name):
         return False
     return _SEPARATOR.search(name) is None or surname_first(name) is not None or bool(forename_last(name))

@@ -164,3 +164,11 @@ def test_no_above_a_column_of_numbers_starts_no_vote():
     row = [(72, "1"), (120, "Quay Cafe"), (255, "4 Weir Road"), (400, "From 9am to 5pm")]
     item = printed("The motion was carried.", "", header, "", row).minutes[0].items[-1]
     assert not [paragraph for paragraph in item.paragraphs if ";" in paragraph.text]
+
+
+def test_the_marks_of_a_grid_that_has_lost_its_columns_join_no_list():
+    head = "Harnwell City Council\nMinutes of the meeting of the Council held on 4 June 2030\n\n1. Pier\n"
+    grid = "Member\n\nFor\n\nAnn Ash\nX\n\nBo Elm\n\nX\n\nCy Oak\n\nX\n\nDi Yew\n\nThe motion was carried.\n"
+    (motion,) = agendaparse.parse_text(f"{head}{MOTION}\n{grid}\n2. Lamps\nNoted.\n").minutes[0].items[0].motions
+    assert motion.outcome == "carried"
+    assert motion.vote is None
