@@ -65,3 +65,10 @@ The channel has silted up."""
     assert (found.title, found.date) == ("Harbour Dredging Contract", DATE)
     assert found.decision == "That the contract be awarded to the lowest tenderer."
     assert not found.recommendations
+
+
+@pytest.mark.parametrize(("label", "value"), [("Executive/routine", "Executive"), ("APPLICANT", "MR ASH")])
+def test_a_label_above_its_value_in_plain_text_is_no_title(label, value):
+    top = f"Harbour Committee\n10.00am, Tuesday, 4 June 2030\n\nQuay Works\n\n{label}\n\n{value}\n\nWards\n\nAll\n\n"
+    (found,) = agendaparse.parse_text(f"{top}1. Recommendations\n\n1.1 That the quay be mended.\n").reports
+    assert found.header[label] == value

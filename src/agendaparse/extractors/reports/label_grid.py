@@ -341,9 +341,9 @@ def _is_only_prompt(label: LabelText, below: Sequence[Block], beside: Block) -> 
 
 def _may_be_title(label: LabelText, block: Block, below: Block) -> bool:
     """Whether words such as "Corporate Plan" have no colon, and are above the meeting's line or one as bold as they."""
-    if label.marked or label.field != "other":
+    if label.marked or label.field != "other" or "/" in label.label:  # a choice asks for an answer: "Key/routine"
         return False
-    return line_kind(below.text) == "meeting" or (block.bold and below.bold)
+    return line_kind(below.text) == "meeting" or (block.bold and below.bold and not block.is_plain_text)
 
 
 def _is_type_of_decision(label: LabelText, field: Field) -> bool:
