@@ -103,20 +103,18 @@ def _is_usual_heading(words: str) -> bool:
 def _blocks_above(title: str, page: PageLayout) -> list[Block] | None:
     """The blocks of a page above a bookmark's title; None if the page does not print it."""
     blocks = list(blocks_in(page.items))
-    words = _without_number(title)
-    return next((blocks[:index] for index, block in enumerate(blocks) if _prints(block, title, words)), None)
+    words, is_numbered = folded_words(title), _without_number(title) != title
+    for index, block in enumerate(blocks):
+        # The bookmark of a heading that is numbered automatically lacks the number.
+        texts = {block.full_text} if is_numbered else {block.full_text, block.text}
+        if words in map(folded_words, texts):
+            return blocks[:index]
+    return None
 
 
 def _has_sentence(blocks: Sequence[Block]) -> bool:
     """Whether some blocks are running text. A letterhead may have a full stop too: "Quay Surveys Ltd."."""
     return any(block.text.endswith(".") and block.word_count >= continuity.SENTENCE_WORDS for block in blocks)
-
-
-def _prints(block: Block, title: str, words: str) -> bool:
-    """Whether a block is the bookmark's title. The bookmark of a heading that is numbered automatically lacks that."""
-    return folded_words(block.full_text) == folded_words(title) or (
-        words == title and folded_words(block.text) == folded_words(title)
-    )
 
 
 def _goes_on(page: PageLayout, before: PageLayout) -> bool:

@@ -234,7 +234,7 @@ def _council_of_contacts(pack: AgendaPack) -> str | None:
     if not domains or (pack.minutes and not pack.meeting):  # a report that is attached to minutes may be a visitor's
         return None
     texts = list(texts_in((*pack.reports, *pack.rag_tables, *pack.work_plans)))
-    names = filter(None, map(find_council_name, texts))
+    names = filter(None, map(find_council_name, set(texts)))
     own = {canonical_name(name) for name in set(names) if any(_owns_domain(name, domain) for domain in domains)}
     if not own:
         return council_of_own_address([*domains, *(text for text in texts if "Council" in text)])

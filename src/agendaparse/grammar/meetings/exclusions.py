@@ -24,7 +24,8 @@ MAX_RULE_CHARS = 600  # between the mention of a standing order and the words th
 
 _COUNTS = {"item": 1, "two": 2, "three": 3, "four": 4, "five": 5}
 _STEMS = ("exclu", "withdraw", "to leave", "private", "session", "gwahardd")
-_CLOSING_STEMS = ("private", "session", "camera", "to leave", "left", "withdr", "close", "part")
+_PUBLIC_STEMS = ("press", "public")
+_IN_PRIVATE_STEMS = ("private", "session", "camera", "into part")
 
 _EXCLUSION = regex.compile(
     r"""
@@ -364,11 +365,12 @@ def _mentions_closing(text: str) -> bool:
 
 def _states_closing(text: str) -> bool:
     """Whether a text says that a meeting became private. The public may also leave because they have heard enough."""
-    if not contains_any(text.lower(), _CLOSING_STEMS):
-        return False
-    if _PUBLIC_LEAVE.search(text) and _CONFIDENTIAL.search(text):
+    lower = text.lower()
+    if contains_any(lower, _IN_PRIVATE_STEMS) and _CLOSING.search(text):
         return True
-    return bool(_CLOSING.search(text) or _CLOSED_TO_PUBLIC.search(text))
+    if not contains_any(lower, _PUBLIC_STEMS):
+        return False
+    return bool(_CLOSED_TO_PUBLIC.search(text) or (_PUBLIC_LEAVE.search(text) and _CONFIDENTIAL.search(text)))
 
 
 def _closes_this_meeting(sentence: str, minute: Business) -> bool:

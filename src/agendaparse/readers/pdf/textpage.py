@@ -7,7 +7,8 @@ import ctypes
 import re
 from bisect import bisect_left
 from functools import cached_property
-from itertools import compress, groupby, repeat
+from itertools import compress, pairwise, repeat
+from operator import ne
 from typing import NamedTuple, Self
 
 import pypdfium2.raw as c
@@ -25,6 +26,7 @@ Rect = tuple[float, float, float, float]
 
 _SPACE = re.compile(" ")
 _SAMPLE = 2000  # characters that show how a page is written
+_STRIDE = 12  # between two characters whose objects are compared
 _MAX_SPACES = 8  # between two neighbouring characters; a longer stretch is other text
 
 # PDFium writes its results here. The lock around it protects them.
@@ -135,18 +137,37 @@ class TextPage:
 
     @cached_property
     def _texts(self) -> dict[int, tuple[str, int]]:
+        chars, owners = self.chars, self._owners()
+        changes = compress(range(1, len(owners)), map(ne, owners, owners[1:]))
         texts: dict[int, tuple[str, int]] = {}
-        last = end = 0
-        for owner, group in groupby(map(bindings.character_owner, repeat(self.address), range(len(self.chars)))):
-            start, end = end, end + len(list(group))
-            if last and self.chars[start] == " ":  # a space also ends the object before it, whichever object owns it
+        last = None
+        for start, end in pairwise([0, *changes, len(owners)] if owners else ()):
+            owner = owners[start]
+            if last and chars[start] == " ":  # a space also ends the object before it, whichever object owns it
                 text, begins = texts[last]
                 texts[last] = text + " ", begins
-            if owner:  # generated characters between objects have none
+            if owner:
                 text, begins = texts.get(owner, ("", start))
-                texts[owner] = text + self.chars[start:end], begins
-            last = owner or 0
+                texts[owner] = text + chars[start:end], begins
+            last = owner
         return texts
+
+    def _owners(self) -> list[int | None]:
+        """The text object of each character; None for one that PDFium generated between two objects.
+
+        It lists the characters of an object together, so it is asked about each only near the object's ends.
+        """
+        page = repeat(self.address)
+        starts = range(0, len(self.chars) + _STRIDE, _STRIDE)
+        owners: list[int | None] = []
+        for start, (first, following) in zip(
+            starts, pairwise(map(bindings.character_owner, page, starts)), strict=False
+        ):
+            if first and first == following:
+                owners += repeat(first, _STRIDE)
+            else:
+                owners += map(bindings.character_owner, page, range(start, start + _STRIDE))
+        return owners[: len(self.chars)]
 
     def _characters(self, count: int) -> str:
         # ctypes makes a type for each array size, so use few sizes.
