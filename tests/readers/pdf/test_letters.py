@@ -76,6 +76,13 @@ def test_letters_that_differ_are_separate_runs(second, engine):
     assert shown(letters("Harbour") + second, engine) == ["Harbour", "master"]
 
 
+def test_a_slanted_word_is_a_run_of_its_own():
+    x = 100 + width("The ")
+    slanted = "".join(f"BT /F1 10 Tf 1 0 0.25 1 {x + width('e' * at)} 700 Tm (e) Tj ET " for at in range(4))
+    runs = page_of(letters("The ") + slanted).runs
+    assert [(run.text.strip(), run.style.italic) for run in runs] == [("The", False), ("eeee", True)]
+
+
 def test_letters_in_a_form_are_separate_from_those_of_the_page():
     assert shown(letters("Harbour") + "/X Do", form=letters("master", 100 + width("Harbour"))) == ["Harbour", "master"]
 

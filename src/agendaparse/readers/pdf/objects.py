@@ -96,8 +96,8 @@ class ObjectReader:
         """Whether a box of an object is off the page or entirely outside its clipping path."""
         if _is_outside(box, (0.0, 0.0, page.width, page.height)):
             return True
-        clip = bindings.clip_of(handle)
-        for path in range(bindings.count_clip_paths(clip) if clip else 0):
+        clip = bindings.pointer(bindings.clip_of(bindings.pointer(handle)))
+        for path in range(bindings.count_clip_paths(clip)):
             count = bindings.count_clip_segments(clip, path)
             if count == 0:  # an empty path clips everything away
                 return True
@@ -181,5 +181,5 @@ def _is_outside(run: Box, area: tuple[float, float, float, float]) -> bool:
 
 def marked_content_id(handle: int, form: int | None) -> int | None:
     """The id on the page. An object in a form XObject gets the id of the form, because its own ids are separate."""
-    mcid: int = bindings.mcid_of(form or handle)
+    mcid: int = bindings.mcid_of(bindings.pointer(form or handle))
     return mcid if mcid >= 0 else None

@@ -39,7 +39,7 @@ def show_outlined_copies(
     letters: list[int] = []
     for (run, _, start), (first, end) in zip(parts, pairwise([0, *paints_before]), strict=True):
         text = bindings.character_owner(characters.address, start)
-        if bindings.render_mode(text) == c.FPDF_TEXTRENDERMODE_INVISIBLE and (own := _outlines(run, paints[first:end])):
+        if _is_invisible(text) and (own := _outlines(run, paints[first:end])):
             run.hidden = False
             characters.copies.setdefault(text, []).extend(Copy(paint.handle, 0.0, 0.0) for paint in own)
             letters += range(end - len(own), end)
@@ -58,3 +58,7 @@ def _outlines(run: Run, paints: Sequence[Paint]) -> list[Paint]:
     found = list(takewhile(is_outline, reversed(paints)))
     are_letters = run.style.size > MAX_SPECK_PT and len(found) >= MIN_OUTLINED_SHARE * sum(map(is_letter, run.text))
     return found if are_letters else []
+
+
+def _is_invisible(text: int) -> bool:
+    return bool(bindings.render_mode(bindings.pointer(text)) == c.FPDF_TEXTRENDERMODE_INVISIBLE)

@@ -7,7 +7,7 @@ walking characters.
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import cache, partial
-from itertools import repeat
+from itertools import islice, repeat
 
 import pypdfium2.raw as c
 from pikepdf import Pdf
@@ -155,16 +155,16 @@ class PageScanner:
 
     def _read_objects(self, page: OpenPage) -> None:
         """Read the text, shapes and images of the page."""
-        for count, (handle, kind, container, form) in enumerate(self._page_objects(page)):
-            if count >= limits.MAX_PAGE_OBJECTS:
-                page.result.problem = f"The page has more than {count:,} objects; the rest was not read."
-                break
+        objects = self._page_objects(page)
+        for handle, kind, container, form in islice(objects, limits.MAX_PAGE_OBJECTS):
             if kind == c.FPDF_PAGEOBJ_TEXT:
                 page.text.add(handle, container, form)
             else:
                 page.text.flush()
                 self._read_graphic(page, handle, kind, container, form)
         page.text.flush()
+        if next(objects, None):
+            page.result.problem = f"The page has more than {limits.MAX_PAGE_OBJECTS:,} objects; the rest was not read."
 
     def _page_objects(self, page: OpenPage) -> Iterator[_PageObject]:
         """Yield every object of a page, including those in form XObjects."""
@@ -176,8 +176,9 @@ class PageScanner:
         self, page: OpenPage, handles: Iterable[int], matrix: Matrix, form: int | None, depth: int, off: bool = False
     ) -> Iterator[_PageObject]:
         """Yield the objects that are shown, and move the text of hidden layers to the page's `invisible`."""
+        texts = page.characters.texts
         for handle in handles:
-            kind = bindings.kind_of(handle)
+            kind = c.FPDF_PAGEOBJ_TEXT if handle in texts else bindings.kind_of(handle)  # asking PDFium is slower
             is_off = off or (self._layers is not None and self._layers.hides(handle))
             if kind == c.FPDF_PAGEOBJ_FORM:
                 count = bindings.count_form_objects(handle) if depth < MAX_FORM_DEPTH else 0

@@ -30,6 +30,7 @@ SAME_PT = 0.01
 MAX_COPY_OFFSET = 0.15
 MAX_SHADOW_OFFSET = 1.5  # ems between text and its shadow
 COPIES = 5  # text objects that may be drawn before their copies
+_NO_TEXT = ("", 0)
 
 Spacing = Literal["tight", "loose", "joined"]
 """A `loose` text may have gaps between columns. A `joined` one is made of letters that were drawn one by one."""
@@ -117,7 +118,7 @@ class TextReader:
 
     def add(self, handle: int, container: Matrix, form: int | None) -> None:
         """Read a text object that is shown."""
-        raw, start = self._characters.text_of(handle)
+        raw, start = self._characters.texts.get(handle, _NO_TEXT)
         if not raw:  # PDFium lists no characters for a copy of a word, or for a space on its own
             if self._objects.has_ink(handle):
                 self._note_copy(handle, container)
@@ -139,7 +140,7 @@ class TextReader:
 
     def add_hidden(self, handle: int, container: Matrix, form: int | None) -> None:
         """Read a text object on a hidden layer."""
-        raw, _ = self._characters.text_of(handle)
+        raw, _ = self._characters.texts.get(handle, _NO_TEXT)
         if text := clean(raw).strip():
             font, _ = self._font_of(handle)
             matrix = self._objects.matrix(handle, container)
@@ -155,8 +156,8 @@ class TextReader:
             return
         container, _ = self._place_of_letters
         for phrase in group_letters(letters, container, self._characters):
-            if len(phrase) >= MIN_PHRASE_LETTERS and (ends := self._plain_ends(phrase)):
-                self._read_phrase(phrase, *ends)
+            if len(phrase) >= MIN_PHRASE_LETTERS and (run := self._plain_run(phrase)):
+                self._add_phrase(phrase, run)
             else:
                 self._read_apart(phrase)
 
@@ -164,24 +165,24 @@ class TextReader:
         for handle, raw, start in letters:
             self._read_object(handle, raw, start, *self._place_of_letters)
 
-    def _plain_ends(self, phrase: Sequence[TextObject]) -> list[Run] | None:
-        """The runs of the first and last letter of a phrase; None unless both are level and shown."""
+    def _plain_run(self, phrase: Sequence[TextObject]) -> Run | None:
+        """The run of a phrase; None unless it is level, and its first and last letter are shown."""
         container, form = self._place_of_letters
-        ends = []
-        for handle, raw, start in (phrase[0], phrase[-1]):
-            font, _ = self._font_of(handle)
-            run = self._run(handle, raw, self._objects.matrix(handle, container), container, form, font)
-            run.box = trimmed_box((run, raw, start), self._characters, self._to_page)
-            if run.rotation or run.hidden or self._objects.is_clipped_away(handle, run.box, container, self._page):
-                return None
-            ends.append(run)
-        return ends
+        handle = phrase[0][0]
+        font, _ = self._font_of(handle)
+        text = "".join([raw for _, raw, _ in phrase])
+        run = self._run(handle, text, self._objects.matrix(handle, container), container, form, font)
+        if run.rotation or run.hidden:
+            return None
+        letters = ((run, raw, start) for _, raw, start in (phrase[0], phrase[-1]))
+        ends = [trimmed_box(letter, self._characters, self._to_page) for letter in letters]
+        if any(self._objects.is_clipped_away(handle, box, container, self._page) for box in ends):
+            return None
+        run.box = Box.around(ends)
+        return run
 
-    def _read_phrase(self, phrase: Sequence[TextObject], run: Run, last: Run) -> None:
-        """Extend the run of the first letter to the last."""
-        handles, letters, starts = zip(*phrase, strict=True)
-        run.text = "".join(letters)
-        run.box = Box.around((run.box, last.box))
+    def _add_phrase(self, phrase: Sequence[TextObject], run: Run) -> None:
+        handles, _, starts = zip(*phrase, strict=True)
         self._characters.phrases |= dict.fromkeys(handles, handles)
         for part in split_superscripts((run, run.text, starts[0]), self._characters, self._to_page):
             self._append(part, "joined")
@@ -220,7 +221,7 @@ class TextReader:
     def _run(self, handle: int, text: str, matrix: Matrix, container: Matrix, form: int | None, font: Font) -> Run:
         objects = self._objects
         x, y = matrix[4], matrix[5]
-        mode = bindings.render_mode(handle)
+        mode = bindings.render_mode(bindings.pointer(handle))
         state = font, objects.font_size(handle), mode, objects.colour(bindings.get_fill, handle), matrix[:4]
         style, rotation, askew = self._appearances.get(state) or self._add_appearance(state)
         bounds = objects.bounds(handle, container)
@@ -266,7 +267,7 @@ class TextReader:
                     run.style = self._styles.intern(run.style._replace(bold=True))
 
     def _font_of(self, handle: int) -> tuple[Font, Widths]:
-        address = bindings.font_of(handle)
+        address = bindings.font_of(bindings.pointer(handle))
         if address not in self._fonts:
             self._fonts[address] = self._styles.font_at(address), Widths(address)
         return self._fonts[address]

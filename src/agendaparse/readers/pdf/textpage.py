@@ -6,6 +6,7 @@ PDFium's own function for the text of an object walks all characters of the page
 import ctypes
 import re
 from bisect import bisect_left
+from collections.abc import Iterator
 from functools import cached_property
 from itertools import compress, pairwise, repeat
 from operator import ne
@@ -77,14 +78,10 @@ class TextPage:
         """Close the text page."""
         c.FPDFText_ClosePage(self._handle)
 
-    def text_of(self, address: int) -> tuple[str, int]:
-        """The characters of the text object at `address`, with any space after it, and the index of the first."""
-        return self._texts.get(address, ("", 0))
-
     @property
     def objects(self) -> set[int]:
         """The addresses of the text objects that have characters, and of their copies."""
-        return {*self._texts, *(copy.handle for copies in self.copies.values() for copy in copies)}
+        return {*self.texts, *(copy.handle for copies in self.copies.values() for copy in copies)}
 
     def box(self, index: int) -> Rect | None:
         """The box around the ink of a character."""
@@ -136,9 +133,10 @@ class TextPage:
         return False
 
     @cached_property
-    def _texts(self) -> dict[int, tuple[str, int]]:
+    def texts(self) -> dict[int, tuple[str, int]]:
+        """For each text object that has characters: those, with any space after them, and the index of the first."""
         chars, owners = self.chars, self._owners()
-        changes = compress(range(1, len(owners)), map(ne, owners, owners[1:]))
+        changes = compress(range(1, len(owners)), map(ne, owners, owners[1:], strict=False))
         texts: dict[int, tuple[str, int]] = {}
         last = None
         for start, end in pairwise([0, *changes, len(owners)] if owners else ()):
@@ -157,17 +155,15 @@ class TextPage:
 
         It lists the characters of an object together, so it is asked about each only near the object's ends.
         """
-        page = repeat(self.address)
         starts = range(0, len(self.chars) + _STRIDE, _STRIDE)
         owners: list[int | None] = []
-        for start, (first, following) in zip(
-            starts, pairwise(map(bindings.character_owner, page, starts)), strict=False
-        ):
-            if first and first == following:
-                owners += repeat(first, _STRIDE)
-            else:
-                owners += map(bindings.character_owner, page, range(start, start + _STRIDE))
+        for start, (first, following) in zip(starts, pairwise(self._owners_at(starts)), strict=False):
+            is_inside_object = first and first == following
+            owners += repeat(first, _STRIDE) if is_inside_object else self._owners_at(range(start, start + _STRIDE))
         return owners[: len(self.chars)]
+
+    def _owners_at(self, indices: range) -> Iterator[int | None]:
+        return map(bindings.character_owner, repeat(self.address), indices, strict=False)
 
     def _characters(self, count: int) -> str:
         # ctypes makes a type for each array size, so use few sizes.
