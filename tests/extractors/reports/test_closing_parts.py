@@ -44,7 +44,7 @@ def test_a_senior_officer_among_the_contacts_keeps_name_and_number(label):
     ]
 
 
-def test_the_closing_record_keeps_its_heading_and_the_rows_that_no_field_holds():
+def test_the_closing_record_gives_fields_and_no_part_of_the_outline():
     record = grid(
         "*Report deadline | 2 May 2030",
         "*Key decision report | Yes",
@@ -52,8 +52,6 @@ def test_the_closing_record_keeps_its_heading_and_the_rows_that_no_field_holds()
         "*Appendices | Appendix 1 - Chart",
     )
     found = report_of([*items(TOP), heading("Report History"), record])
-    assert [paragraph.text for paragraph in found.section("Report History").paragraphs] == [
-        "Report deadline 2 May 2030"
-    ]
+    assert "Report History" not in [part.heading for part in found.content]
     assert [paper.title for paper in found.background_papers] == ["Survey of the Channel"]
     assert (found.key_decision, found.appendices) == (True, ("Appendix 1 - Chart",))
