@@ -1,6 +1,9 @@
 """Pages that draw each letter as a text object of its own, as Google Docs and Chromium do."""
 
+import io
+
 import pytest
+from pikepdf import Pdf
 from reportlab.pdfbase.pdfmetrics import stringWidth
 
 from agendaparse.readers import read
@@ -76,10 +79,11 @@ def test_letters_that_differ_are_separate_runs(second, engine):
     assert shown(letters("Harbour") + second, engine) == ["Harbour", "master"]
 
 
-def test_a_slanted_word_is_a_run_of_its_own():
-    x = 100 + width("The ")
+@pytest.mark.parametrize("upright", ["The ", "The"])
+def test_slanted_letters_are_a_run_of_their_own(upright):
+    x = 100 + width(upright)
     slanted = "".join(f"BT /F1 10 Tf 1 0 0.25 1 {x + width('e' * at)} 700 Tm (e) Tj ET " for at in range(4))
-    runs = page_of(letters("The ") + slanted).runs
+    runs = page_of(letters(upright) + slanted).runs
     assert [(run.text.strip(), run.style.italic) for run in runs] == [("The", False), ("eeee", True)]
 
 
@@ -163,3 +167,15 @@ def test_letters_that_run_down_the_page_are_read():
     assert "".join(shown(content)).replace(" ", "") == "Harbourdues"
     assert {run.rotation for run in page_of(content).runs} == {270}
     assert len(page_of(content).runs) == len("Harbourdues")
+
+
+@pytest.mark.parametrize("hiding", ["3 Tr", "1 g"], ids=["invisible mode", "white"])
+def test_hidden_letters_that_right_to_left_order_puts_inside_a_run_are_left_out(hiding):
+    hidden = f"q {hiding} {text('GHI', 100 + width('the name ABCDEF'), 700)} Q"
+    pdf = Pdf.open(io.BytesIO(pdf_of(text("the name ABCDEF", 100, 700) + hidden)))
+    capitals_as_hebrew = b"begincmap 1 beginbfrange <41> <5A> <05D0> endbfrange endcmap"
+    pdf.pages[0].Resources.Font.F1.ToUnicode = pdf.make_stream(capitals_as_hebrew)
+    pdf.save(file := io.BytesIO())
+    (page,) = read(file.getvalue(), ocr=False).pages
+    letters_shown = set("".join(run.text for run in page.runs if not run.hidden))
+    assert letters_shown - set("the name") == set(map(chr, range(0x05D0, 0x05D6)))

@@ -20,11 +20,9 @@ BLOCKS = "█■ "  # which may be typed over words to hide them
 TextObject = tuple[int, str, int]
 """A text object's address, its characters as PDFium lists them, and the index of the first."""
 
-# PDFium writes its results here.
-_PLACEMENT, (_MATRIX, *_, _SIZE) = bindings.out_buffer("f", 7)
-_UP_X, _UP_Y, _X, _FONT_SIZE = 2, 3, 4, 6  # positions in `_PLACEMENT`
-_FILL, (_RED, _GREEN, _BLUE, _ALPHA) = bindings.out_buffer("I", 4)
-_NO_BOX = (0.0, 0.0, 0.0, 0.0)
+# PDFium writes a matrix, a font size and a colour here, so that one comparison tests them all.
+_STATE, (_MATRIX, *_, _SIZE, _RED, _GREEN, _BLUE, _ALPHA) = bindings.out_buffer("f", 11)
+_UP_X, _UP_Y, _X, _FONT_SIZE = 2, 3, 4, 6  # positions in `_STATE`
 
 
 @lru_cache(maxsize=1024)  # a page asks thousands of times about a few dozen letters
@@ -37,27 +35,22 @@ def group_letters(letters: Sequence[TextObject], container: Matrix, characters: 
     """Group consecutive letters of one form or page into phrases: in one style and on one line, without wide gaps."""
     scale = hypot(container[0], container[1])
     phrase: list[TextObject] = []
-    last_state = placement = None
-    last_raw = ""
-    last_right = last_top = last_bottom = em = 0.0
+    last_state = None
+    last_right = em = 0.0
     end = 0
     for letter in letters:
         handle, raw, start = letter
-        text = bindings.pointer(handle)
-        left, bottom, right, top = characters.advance_box(start) or _NO_BOX
-        # Inside a word, another size or baseline would show in the letter's box.
-        if len(last_raw) != 1 or top != last_top or bottom != last_bottom:
-            placement = _placement_of(text)
-        state = placement, _appearance_of(text)
+        state = _state_of(handle)
+        left, _, right, _ = characters.advance_box(start) or (0.0, 0.0, 0.0, 0.0)
         if state == last_state and start == end and em and _continues((left - last_right) / em, start, characters):
             phrase.append(letter)
         else:
             if phrase:
                 yield phrase
             phrase = [letter]
-            em = _PLACEMENT[_FONT_SIZE] * hypot(_PLACEMENT[_UP_X], _PLACEMENT[_UP_Y]) * scale
-        last_state, last_raw = state, raw
-        last_right, last_top, last_bottom = right, top, bottom
+            em = _STATE[_FONT_SIZE] * hypot(_STATE[_UP_X], _STATE[_UP_Y]) * scale
+        last_state = state
+        last_right = right
         end = start + len(raw)
     if phrase:
         yield phrase
@@ -70,18 +63,15 @@ def _continues(gap: float, start: int, characters: TextPage) -> bool:
     return -MIN_SPACE < gap < MAX_LETTER_GAP and start not in characters.after_space
 
 
-def _placement_of(text: object) -> bytes:
-    """The size, slant and baseline of a text object, which are also left in `_PLACEMENT`."""
+def _state_of(handle: int) -> tuple[object, ...]:
+    """Everything that the letters of one run share: baseline, style, marked content and clipping path."""
+    text = bindings.pointer(handle)
     bindings.get_matrix(text, _MATRIX)
     bindings.get_font_size(text, _SIZE)
-    _PLACEMENT[_X] = 0.0
-    return bytes(_PLACEMENT)
-
-
-def _appearance_of(text: object) -> tuple[object, ...]:
-    """All else that the letters of one run share: colour, font, render mode, marked content and clipping path."""
     bindings.get_fill(text, _RED, _GREEN, _BLUE, _ALPHA)
+    _STATE[_X] = 0.0
     clip = bindings.pointer(bindings.clip_of(text))
     paths = bindings.count_clip_paths(clip)
     corner = bindings.clip_segment(clip, paths - 1, 0) if paths > 0 else None  # objects share the points of a path
-    return _FILL.tobytes(), bindings.font_of(text), bindings.render_mode(text), bindings.mcid_of(text), paths, corner
+    font, mode, mcid = bindings.font_of(text), bindings.render_mode(text), bindings.mcid_of(text)
+    return _STATE.tobytes(), font, mode, mcid, paths, corner

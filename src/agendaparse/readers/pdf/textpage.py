@@ -6,7 +6,6 @@ PDFium's own function for the text of an object walks all characters of the page
 import ctypes
 import re
 from bisect import bisect_left
-from collections.abc import Iterator
 from functools import cached_property
 from itertools import compress, pairwise, repeat
 from operator import ne
@@ -27,7 +26,6 @@ Rect = tuple[float, float, float, float]
 
 _SPACE = re.compile(" ")
 _SAMPLE = 2000  # characters that show how a page is written
-_STRIDE = 12  # between two characters whose objects are compared
 _MAX_SPACES = 8  # between two neighbouring characters; a longer stretch is other text
 
 # PDFium writes its results here. The lock around it protects them.
@@ -135,7 +133,8 @@ class TextPage:
     @cached_property
     def texts(self) -> dict[int, tuple[str, int]]:
         """For each text object that has characters: those, with any space after them, and the index of the first."""
-        chars, owners = self.chars, self._owners()
+        chars = self.chars
+        owners = list(map(bindings.character_owner, repeat(self.address), range(len(chars)), strict=False))
         changes = compress(range(1, len(owners)), map(ne, owners, owners[1:], strict=False))
         texts: dict[int, tuple[str, int]] = {}
         last = None
@@ -144,26 +143,11 @@ class TextPage:
             if last and chars[start] == " ":  # a space also ends the object before it, whichever object owns it
                 text, begins = texts[last]
                 texts[last] = text + " ", begins
-            if owner:
+            if owner:  # generated characters between objects have none
                 text, begins = texts.get(owner, ("", start))
                 texts[owner] = text + chars[start:end], begins
             last = owner
         return texts
-
-    def _owners(self) -> list[int | None]:
-        """The text object of each character; None for one that PDFium generated between two objects.
-
-        It lists the characters of an object together, so it is asked about each only near the object's ends.
-        """
-        starts = range(0, len(self.chars) + _STRIDE, _STRIDE)
-        owners: list[int | None] = []
-        for start, (first, following) in zip(starts, pairwise(self._owners_at(starts)), strict=False):
-            is_inside_object = first and first == following
-            owners += repeat(first, _STRIDE) if is_inside_object else self._owners_at(range(start, start + _STRIDE))
-        return owners[: len(self.chars)]
-
-    def _owners_at(self, indices: range) -> Iterator[int | None]:
-        return map(bindings.character_owner, repeat(self.address), indices, strict=False)
 
     def _characters(self, count: int) -> str:
         # ctypes makes a type for each array size, so use few sizes.
