@@ -53,7 +53,7 @@ _MET_IN_PRIVATE = rf"""
     (?:met|sat|convened) \s {_IN_PRIVATE}
     (?! \s (?: with | before | prior | earlier                                   # at a gathering of their own
              | to \s (?: deliberate | \w+ \s (?:its|their|a) \s decision       # which is then given in public
-                       | \w+ \s the \s (?:application|evidence) ) ) \b )
+                       | (?:consider|weigh) \s the \s (?:application|evidence) ) ) \b )
 """
 _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe its parts
     rf"""
@@ -64,7 +64,8 @@ _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe 
       (?:the\s)? {_THIS_BUSINESS} \s {_IN_PRIVATE}
     # A named committee that "met" is usually another, whose work is being reported.
     | (?:^|\.\s) (?:the\s)? {_THOSE_MEETING} \s (?:now\s)? {_MET_IN_PRIVATE}
-    | ,\s (?:the\s)? {_THOSE_MEETING} \s {_MET_IN_PRIVATE} (?<=session)  # but not "On 3 May, Members met in private"
+    | ,\s (?<! \b (?:on\s(?:\d|\w+day)|before|prior|earlier) [^,.]{{0,40}} ,\s )  # but not "On 3 May, Members met"
+      (?:the\s)? {_THOSE_MEETING} \s {_MET_IN_PRIVATE}
     | \b then \s {_MET_IN_PRIVATE}
     | \b {_MET_IN_PRIVATE} \s (?:to\s\w+|for) \s (?:the\s)? {_THIS_BUSINESS} \b
     | \b (?: {_THIS_BUSINESS} | this\swas ) \s [^.;]{{0,40}}  # The next item was heard in private
