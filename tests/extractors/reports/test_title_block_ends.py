@@ -67,8 +67,14 @@ The channel has silted up."""
     assert not found.recommendations
 
 
-@pytest.mark.parametrize(("label", "value"), [("Executive/routine", "Executive"), ("APPLICANT", "MR ASH")])
+@pytest.mark.parametrize(("label", "value"), [("Executive/routine", "Executive"), ("APPLICATION TYPE", "FULL")])
 def test_a_label_above_its_value_in_plain_text_is_no_title(label, value):
     top = f"Harbour Committee\n10.00am, Tuesday, 4 June 2030\n\nQuay Works\n\n{label}\n\n{value}\n\nWards\n\nAll\n\n"
     (found,) = agendaparse.parse_text(f"{top}1. Recommendations\n\n1.1 That the quay be mended.\n").reports
     assert found.header[label] == value
+
+
+@pytest.mark.parametrize("top", ["Corporate Plan/Budget\nCabinet - 4 June 2030", "CORPORATE PLAN\n\nANNUAL REVIEW"])
+def test_a_title_in_plain_text_may_be_worded_like_a_label(top):
+    (found,) = agendaparse.parse_text(f"{top}\n\n1. Recommendations\n\n1.1 That the quay be mended.\n").reports
+    assert found.title.startswith(top.splitlines()[0])

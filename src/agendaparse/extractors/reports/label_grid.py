@@ -6,6 +6,7 @@ from dataclasses import replace
 from agendaparse.document import Block
 from agendaparse.extractors.reports.flow_blocks import run_in_heading
 from agendaparse.extractors.reports.grids import MAX_LABEL_WORDS, MIN_PROSE_WORDS, SIDE_HEADED_SECTIONS
+from agendaparse.grammar.applications.labels import field_of as application_field
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.names.parse import is_job_title, names_somebody
@@ -341,9 +342,11 @@ def _is_only_prompt(label: LabelText, below: Sequence[Block], beside: Block) -> 
 
 def _may_be_title(label: LabelText, block: Block, below: Block) -> bool:
     """Whether words such as "Corporate Plan" have no colon, and are above the meeting's line or one as bold as they."""
-    if label.marked or label.field != "other" or "/" in label.label:  # a choice asks for an answer: "Key/routine"
+    if label.marked or label.field != "other" or application_field(label.label):
         return False
-    return line_kind(below.text) == "meeting" or (block.bold and below.bold and not block.is_plain_text)
+    if fold(below.text) in fold(label.label).split("/"):  # "Executive/routine" above its answer
+        return False
+    return line_kind(below.text) == "meeting" or (block.bold and below.bold)
 
 
 def _is_type_of_decision(label: LabelText, field: Field) -> bool:
