@@ -33,6 +33,22 @@ def table(*rows: list[str], header: bool = False, ruled: bool = True) -> Table:
     return Table(cells, "source", ruled)
 
 
+def grid(*rows: str) -> Table:
+    """A table. " | " separates cells and " / " the paragraphs of a cell; "*" marks a bold paragraph."""
+
+    def block(text):
+        found = para(text.removeprefix("*"))
+        found.bold = text.startswith("*")
+        return found
+
+    cells = [
+        Cell(row, column, [block(part) for part in text.strip().split(" / ") if part])
+        for row, texts in enumerate(rows)
+        for column, text in enumerate(texts.split(" | "))
+    ]
+    return Table(cells, "ruled", ruled=True)
+
+
 def items(text: str) -> list[Item]:
     """Convert lines to blocks and tables: "# " starts a heading and "| " a table row."""
     built: list[Item] = []

@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.extractors.reports.build import heading, items, report, report_of
-from tests.extractors.reports.test_title_cells import grid
+from tests.extractors.reports.build import grid, heading, items, report, report_of
 
 TOP = "Report to: Cabinet\nTitle: Harbour Plan\n# 1. Background\n1.1 The channel has silted up.\n"
 

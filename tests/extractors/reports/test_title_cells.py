@@ -4,31 +4,14 @@ import datetime as dt
 
 import pytest
 
-from agendaparse.document import Cell, Table
 from agendaparse.extractors.reports.title_block.fragments import fragments_of
 from agendaparse.extractors.reports.title_block.positions import join_wrapped_labels
-from tests.extractors.reports.build import heading, para, report, report_of
+from tests.extractors.reports.build import grid, heading, para, report, report_of
 from tests.layout.build import layout_pages, page, rule, run, vertical_rule
 
 TITLE = "Harbour Budget"
 TOP = ("*Report title | Harbour Budget", "*Committee | Cabinet", "*Wards | All")
 BODY = (heading("1. Background"), para("1.1 The channel was last dredged in 2019."))
-
-
-def grid(*rows):
-    """A table. " | " separates cells and " / " the paragraphs of a cell; "*" marks a bold paragraph."""
-
-    def block(text):
-        found = para(text.removeprefix("*"))
-        found.bold = text.startswith("*")
-        return found
-
-    cells = [
-        Cell(row, column, [block(part) for part in text.strip().split(" / ") if part])
-        for row, texts in enumerate(rows)
-        for column, text in enumerate(texts.split(" | "))
-    ]
-    return Table(cells, "ruled", ruled=True)
 
 
 def read(*rows):
