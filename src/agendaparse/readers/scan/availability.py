@@ -14,5 +14,12 @@ def how_to_install_ocr() -> str:
 def ocr_missing() -> str | None:
     """Describe what OCR needs that is not installed; None if nothing is missing."""
     missing = [] if TESSERACT.find() else ["the command `tesseract`"]
-    missing += [f"the module `{name}`" for name in ("numpy", "cv2") if find_spec(name) is None]
+    missing += [f"the module `{name}`" for name in ("numpy", "cv2") if not _is_installed(name)]
     return " and ".join(missing) or None
+
+
+def _is_installed(module: str) -> bool:
+    try:
+        return find_spec(module) is not None
+    except ValueError:  # another thread is importing OpenCV, whose module has no spec for a moment
+        return True
