@@ -60,7 +60,6 @@ nav:
       - reference/functions.md
       - reference/models.md
       - reference/archives.md
-      - reference/checking.md
       - reference/plots.md
       - reference/errors.md
   - For contributors:
