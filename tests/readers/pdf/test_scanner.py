@@ -7,8 +7,8 @@ from pikepdf import Dictionary, Name, Pdf
 from pypdfium2 import PdfDocument
 
 from agendaparse.readers import read
+from agendaparse.readers.pdf.appearance import Appearances
 from agendaparse.readers.pdf.scanner import PageScanner
-from agendaparse.readers.pdf.text_objects import TextReader
 from tests.readers.pdf.build import page_of, pdf_of, small_objects, text
 from tools.folders import FIXTURES
 
@@ -201,16 +201,16 @@ def test_icons_lose_their_outlines_only_after_a_page_has_very_many_points(monkey
 
 
 def counting(add_appearance, stored):
-    def add(reader, state):
-        stored.append(len(reader._appearances))
-        return add_appearance(reader, state)
+    def add(appearances, *arguments):
+        stored.append(len(appearances._known))
+        return add_appearance(appearances, *arguments)
 
     return add
 
 
 def test_the_appearances_of_stretched_words_do_not_pile_up_from_page_to_page(monkeypatch) -> None:
     stored = []
-    monkeypatch.setattr(TextReader, "_add_appearance", counting(TextReader._add_appearance, stored))
+    monkeypatch.setattr(Appearances, "_add", counting(Appearances._add, stored))
     with PdfDocument.new() as document:
         for stretch in (90, 95, 105):
             document.import_pages(PdfDocument(pdf_of(text("Cabinet", more=f"{stretch} Tz"))))

@@ -127,6 +127,8 @@ def split_at_typed_spaces(part: Part, spaces: TypedSpaces, characters: TextPage,
 
 def _split(part: Part, cuts: Sequence[_Gap], spaces: TypedSpaces) -> list[Part]:
     run, raw, start = part
+    if not cuts and not spaces and run.text.strip():  # most justified lines
+        return [part]
     parts: list[Part] = []
     x0 = run.box.x0
     begin = 0

@@ -6,23 +6,16 @@ PDFium is asked only whether a letter differs from the one before it. Tolerances
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from math import hypot
 
 from agendaparse.readers.pdf import bindings
+from agendaparse.readers.pdf.appearance import Appearances, settings_of
 from agendaparse.readers.pdf.geometry import MAX_GAP
 from agendaparse.readers.pdf.matrix import Matrix
 from agendaparse.readers.pdf.spacing import MIN_SPACE
-from agendaparse.readers.pdf.textpage import TextPage
+from agendaparse.readers.pdf.textpage import TextObject, TextPage
 
 MAX_LETTER_GAP = 0.04  # a wider gap may be a narrow space, or letter-spacing
 BLOCKS = "█■ "  # which may be typed over words to hide them
-
-TextObject = tuple[int, str, int]
-"""A text object's address, its characters as PDFium lists them, and the index of the first."""
-
-# PDFium writes a matrix, a font size and a colour here, so that one comparison tests them all.
-_STATE, (_MATRIX, *_, _SIZE, _RED, _GREEN, _BLUE, _ALPHA) = bindings.out_buffer("f", 11)
-_UP_X, _UP_Y, _X, _FONT_SIZE = 2, 3, 4, 6  # positions in `_STATE`
 
 
 @lru_cache(maxsize=1024)  # a page asks thousands of times about a few dozen letters
@@ -31,29 +24,26 @@ def is_letter_object(raw: str) -> bool:
     return raw[1:] in ("", " ") and raw[0].isprintable() and raw[0] not in BLOCKS
 
 
-def group_letters(letters: Sequence[TextObject], container: Matrix, characters: TextPage) -> Iterator[list[TextObject]]:
+def group_letters(
+    letters: Sequence[TextObject], container: Matrix, characters: TextPage, appearances: Appearances
+) -> Iterator[Sequence[TextObject]]:
     """Group consecutive letters of one form or page into phrases: in one style and on one line, without wide gaps."""
-    scale = hypot(container[0], container[1])
-    phrase: list[TextObject] = []
+    first = end = 0  # the position of the phrase's first letter, and the index after its last character
     last_state = None
     last_right = em = 0.0
-    end = 0
-    for letter in letters:
-        handle, raw, start = letter
+    for position, (handle, raw, start) in enumerate(letters):
         state = _state_of(handle)
         left, _, right, _ = characters.advance_box(start) or (0.0, 0.0, 0.0, 0.0)
-        if state == last_state and start == end and em and _continues((left - last_right) / em, start, characters):
-            phrase.append(letter)
-        else:
-            if phrase:
-                yield phrase
-            phrase = [letter]
-            em = _STATE[_FONT_SIZE] * hypot(_STATE[_UP_X], _STATE[_UP_Y]) * scale
+        is_alike = state == last_state
+        if not (is_alike and start == end and em and _continues((left - last_right) / em, start, characters)):
+            if position:
+                yield letters[first:position]
+            first = position
+            em = em if is_alike else appearances.of(handle, container)[0].em
         last_state = state
         last_right = right
         end = start + len(raw)
-    if phrase:
-        yield phrase
+    yield letters[first:]
 
 
 def _continues(gap: float, start: int, characters: TextPage) -> bool:
@@ -64,14 +54,10 @@ def _continues(gap: float, start: int, characters: TextPage) -> bool:
 
 
 def _state_of(handle: int) -> tuple[object, ...]:
-    """Everything that the letters of one run share: baseline, style, marked content and clipping path."""
+    """Everything that the letters of one run share: settings, baseline, marked content and clipping path."""
     text = bindings.pointer(handle)
-    bindings.get_matrix(text, _MATRIX)
-    bindings.get_font_size(text, _SIZE)
-    bindings.get_fill(text, _RED, _GREEN, _BLUE, _ALPHA)
-    _STATE[_X] = 0.0
+    settings, _, baseline = settings_of(text)
     clip = bindings.pointer(bindings.clip_of(text))
     paths = bindings.count_clip_paths(clip)
     corner = bindings.clip_segment(clip, paths - 1, 0) if paths > 0 else None  # objects share the points of a path
-    font, mode, mcid = bindings.font_of(text), bindings.render_mode(text), bindings.mcid_of(text)
-    return _STATE.tobytes(), font, mode, mcid, paths, corner
+    return settings, baseline, bindings.mcid_of(text), paths, corner

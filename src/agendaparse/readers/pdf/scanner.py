@@ -7,7 +7,8 @@ walking characters.
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import cache, partial
-from itertools import islice, repeat
+from itertools import groupby, islice, repeat
+from operator import itemgetter
 
 import pypdfium2.raw as c
 from pikepdf import Pdf
@@ -19,6 +20,7 @@ from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.accents import join_accents
 from agendaparse.readers.pdf.annotations import add_marks, add_typed_text, covering_paints
+from agendaparse.readers.pdf.appearance import Appearances, Styles
 from agendaparse.readers.pdf.edits import apply_edits
 from agendaparse.readers.pdf.flattening import flattened
 from agendaparse.readers.pdf.gaps import (
@@ -42,15 +44,17 @@ from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.spacing import resolve_gaps
 from agendaparse.readers.pdf.substitute_fonts import reset_substitute_fonts
 from agendaparse.readers.pdf.suspects import Paint, find_suspects
-from agendaparse.readers.pdf.text_objects import DrawnText, Styles, TextReader
+from agendaparse.readers.pdf.text_objects import DrawnText, TextReader
 from agendaparse.readers.pdf.textpage import TextPage
 from agendaparse.readers.pdf.typed_spaces import SpaceCounter
 
 MAX_FORM_DEPTH = 8
 MAX_ICON_POINTS = 100_000  # on one page; only the arrows of a table need their outlines, and a map has millions
 
-_PageObject = tuple[int, int, Matrix, int | None]
-"""An object, its type, the matrix of its container, and the outermost form XObject that contains it."""
+_Place = tuple[int, Matrix, int | None]
+"""The type of an object, the matrix of its container, and the outermost form XObject that contains it."""
+
+_PageObject = tuple[int, _Place]
 
 
 @dataclass
@@ -62,6 +66,7 @@ class OpenPage:
         characters: Its characters.
         to_page: The transformation from user space to points from the top left of the page as displayed.
         result: What has been read so far.
+        appearances: Those of its text.
         text: Reads its text objects.
         paints: What is drawn that can hide text.
         shadings: The area of each gradient that is painted without a path.
@@ -72,6 +77,7 @@ class OpenPage:
     characters: TextPage
     to_page: Matrix
     result: Page
+    appearances: Appearances
     text: TextReader
     paints: list[Paint]
     shadings: list[Shape] = field(default_factory=list)
@@ -108,8 +114,9 @@ class PageScanner:
             to_page = page_matrix(handle)
             with TextPage(handle) as characters:
                 paints: list[Paint] = []
-                text = TextReader(page, characters, to_page, paints, self._objects, self._styles)
-                opened = OpenPage(handle, characters, to_page, page, text, paints)
+                appearances = Appearances(self._objects, self._styles)
+                text = TextReader(page, characters, to_page, paints, self._objects, appearances)
+                opened = OpenPage(handle, characters, to_page, page, appearances, text, paints)
                 self._read_content(opened)
             colour_gradients(handle, page, opened.shadings, has_patterns=has_patterns)
             add_typed_text(handle, to_page, page, self._forms, cache(partial(self._read_flattened, index)))
@@ -135,7 +142,7 @@ class PageScanner:
         texts = _without_invisible(page, self._forms)
         edges = vertical_edges(page.result.shapes)
         parts: list[Part] = []
-        typed = SpaceCounter(characters, to_page, page.text.widths).typed_rows([part for part, _ in texts])
+        typed = SpaceCounter(characters, to_page, page.appearances.widths).typed_rows([part for part, _ in texts])
         for part, spacing in texts:
             if typed and (spaces := typed.get(part[2])):
                 parts += split_at_typed_spaces(part, spaces, characters, to_page)
@@ -156,13 +163,13 @@ class PageScanner:
     def _read_objects(self, page: OpenPage) -> None:
         """Read the text, shapes and images of the page."""
         objects = self._page_objects(page)
-        for handle, kind, container, form in islice(objects, limits.MAX_PAGE_OBJECTS):
+        for (kind, container, form), alike in groupby(islice(objects, limits.MAX_PAGE_OBJECTS), itemgetter(1)):
+            handles = map(itemgetter(0), alike)
             if kind == c.FPDF_PAGEOBJ_TEXT:
-                page.text.add(handle, container, form)
+                page.text.add(handles, container, form)
             else:
-                page.text.flush()
-                self._read_graphic(page, handle, kind, container, form)
-        page.text.flush()
+                for handle in handles:
+                    self._read_graphic(page, handle, kind, container, form)
         if next(objects, None):
             page.result.problem = f"The page has more than {limits.MAX_PAGE_OBJECTS:,} objects; the rest was not read."
 
@@ -177,8 +184,13 @@ class PageScanner:
     ) -> Iterator[_PageObject]:
         """Yield the objects that are shown, and move the text of hidden layers to the page's `invisible`."""
         texts = page.characters.texts
+        place_of_text = c.FPDF_PAGEOBJ_TEXT, matrix, form
+        is_all_shown = not off and self._layers is None
         for handle in handles:
-            kind = c.FPDF_PAGEOBJ_TEXT if handle in texts else bindings.kind_of(handle)  # asking PDFium is slower
+            if is_all_shown and handle in texts:  # which spares asking PDFium about most objects
+                yield handle, place_of_text
+                continue
+            kind = bindings.kind_of(handle)
             is_off = off or (self._layers is not None and self._layers.hides(handle))
             if kind == c.FPDF_PAGEOBJ_FORM:
                 count = bindings.count_form_objects(handle) if depth < MAX_FORM_DEPTH else 0
@@ -186,7 +198,7 @@ class PageScanner:
                 within = self._objects.matrix(handle, matrix)
                 yield from self._flatten(page, inner, within, form or handle, depth + 1, is_off)
             elif not is_off:
-                yield handle, kind, matrix, form
+                yield handle, (kind, matrix, form)
             elif kind == c.FPDF_PAGEOBJ_TEXT:
                 page.text.add_hidden(handle, matrix, form)
 

@@ -6,6 +6,7 @@ PDFium's own function for the text of an object walks all characters of the page
 import ctypes
 import re
 from bisect import bisect_left
+from collections.abc import Sequence
 from functools import cached_property
 from itertools import compress, pairwise, repeat
 from operator import ne
@@ -23,6 +24,9 @@ BLANK = f" {REMOVED}"
 
 Rect = tuple[float, float, float, float]
 """Left, bottom, right and top in user space."""
+
+TextObject = tuple[int, str, int]
+"""A text object's address, its characters as PDFium lists them, and the index of the first."""
 
 _SPACE = re.compile(" ")
 _SAMPLE = 2000  # characters that show how a page is written
@@ -55,7 +59,6 @@ class TextPage:
         after_space: Indices of the text objects that were drawn after one without characters. PDFium drops an object
             that is only a space, and generates a space in its place.
         copies: The copies of each text object that has any.
-        phrases: For each letter that is read as one run with its neighbours, the text objects of them all.
     """
 
     def __init__(self, page: c.FPDF_PAGE) -> None:
@@ -64,9 +67,9 @@ class TextPage:
         self.address = bindings.pointer(bindings.address_of(self._handle))
         self.after_space: set[int] = set()
         self.copies: dict[int, list[Copy]] = {}
-        self.phrases: dict[int, tuple[int, ...]] = {}
         count = c.FPDFText_CountChars(self._handle) if self._handle else 0
         self.chars = self._characters(count) if count > 0 else ""
+        self._phrases: list[Sequence[TextObject]] = [()] * len(self.chars)
 
     def __enter__(self) -> Self:
         """Return the text page."""
@@ -99,9 +102,18 @@ class TextPage:
             return None
         return _DOUBLES[0], _DOUBLES[1]
 
+    def add_phrase(self, letters: Sequence[TextObject]) -> None:
+        """Note that some letters, each of which is drawn on its own, are read as one run."""
+        (_, _, first), (_, _, last) = letters[0], letters[-1]
+        self._phrases[first : last + 1] = [letters] * (last + 1 - first)
+
     def is_in_phrase(self, index: int) -> bool:
         """Whether a character is drawn on its own, and is read as one run with its neighbours."""
-        return bindings.character_owner(self.address, index) in self.phrases
+        return bool(self._phrases[index])
+
+    def objects_at(self, index: int) -> list[int]:
+        """The text object that draws a character, or all those of its phrase."""
+        return [handle for handle, _, _ in self._phrases[index]] or [bindings.character_owner(self.address, index)]
 
     def is_generated(self, index: int) -> bool:
         """Whether PDFium inserted the character for a gap."""
@@ -131,22 +143,18 @@ class TextPage:
         return False
 
     @cached_property
-    def texts(self) -> dict[int, tuple[str, int]]:
-        """For each text object that has characters: those, with any space after them, and the index of the first."""
+    def texts(self) -> dict[int, TextObject]:
+        """The text objects that have characters, by address. Each also ends with a space that comes after it."""
         chars = self.chars
         owners = list(map(bindings.character_owner, repeat(self.address), range(len(chars)), strict=False))
         changes = compress(range(1, len(owners)), map(ne, owners, owners[1:], strict=False))
-        texts: dict[int, tuple[str, int]] = {}
-        last = None
+        texts: dict[int, TextObject] = {}
         for start, end in pairwise([0, *changes, len(owners)] if owners else ()):
-            owner = owners[start]
-            if last and chars[start] == " ":  # a space also ends the object before it, whichever object owns it
-                text, begins = texts[last]
-                texts[last] = text + " ", begins
-            if owner:  # generated characters between objects have none
-                text, begins = texts.get(owner, ("", start))
-                texts[owner] = text + chars[start:end], begins
-            last = owner
+            if owner := owners[start]:  # generated characters between objects have none
+                raw = chars[start : end + 1] if chars.startswith(" ", end) else chars[start:end]
+                text = owner, raw, start
+                if (earlier := texts.setdefault(owner, text)) is not text:  # right-to-left text can divide an object
+                    texts[owner] = owner, earlier[1] + raw, earlier[2]
         return texts
 
     def _characters(self, count: int) -> str:

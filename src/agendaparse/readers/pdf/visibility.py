@@ -110,8 +110,7 @@ def _text_object(part: Part, characters: TextPage) -> int:
 
 def _text_objects(suspects: Sequence[_Suspected], characters: TextPage) -> set[int]:
     """The page objects that draw some suspects, with their copies."""
-    firsts = [_text_object(part, characters) for _, part in suspects]
-    originals = {text for first in firsts for text in characters.phrases.get(first, (first,))}
+    originals = {text for _, (_, _, start) in suspects for text in characters.objects_at(start)}
     return originals | {copy.handle for original in originals for copy in characters.copies.get(original, ())}
 
 
