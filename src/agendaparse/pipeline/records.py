@@ -39,10 +39,12 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     ctx = context_of(pack.layout)
     front = pack.front or label_front(pack.papers, pack.agenda, ctx)
     labelled = label_pack(pack.papers, front, parts, ctx, [known for known in (pack.labelled, earlier) if known])
-    records = build_pack(pack.layout.source, labelled, pack.parts, ctx)
-    uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()
-    diagnostics = (*pack.notes, *pack.diagnostics, *ctx.diagnostics, *uncertain)
-    return Stages(pack.layout, labelled, records.model_copy(update={"diagnostics": diagnostics}))
+    records = build_pack(pack.layout.source, labelled, pack.parts, (*pack.notes, *pack.diagnostics), ctx)
+    checking = ctx.fresh()
+    uncertain = checking.guarded(check_readings, records, labelled, checking) or ()
+    if doubts := (*checking.diagnostics, *uncertain):  # a copy gives every record its origin again, which is slow
+        records = records.model_copy(update={"diagnostics": (*records.diagnostics, *doubts)})
+    return Stages(pack.layout, labelled, records)
 
 
 def check_pack(stages: Stages) -> Stages:

@@ -233,7 +233,12 @@ def _council_of_contacts(pack: AgendaPack) -> str | None:
     domains = {email.partition("@")[2].casefold() for email in emails}
     if not domains or (pack.minutes and not pack.meeting):  # a report that is attached to minutes may be a visitor's
         return None
-    texts = list(texts_in((*pack.reports, *pack.rag_tables, *pack.work_plans)))
+    texts = tuple(texts_in((*pack.reports, *pack.rag_tables, *pack.work_plans)))
+    return _council_with_domain(tuple(sorted(domains)), texts)
+
+
+@lru_cache(maxsize=1)  # each copy of a pack asks again
+def _council_with_domain(domains: tuple[str, ...], texts: tuple[str, ...]) -> str | None:
     names = filter(None, map(find_council_name, set(texts)))
     own = {canonical_name(name) for name in set(names) if any(_owns_domain(name, domain) for domain in domains)}
     if not own:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import pairwise, takewhile
+from itertools import islice, pairwise, takewhile
 from weakref import WeakKeyDictionary
 
 from agendaparse.document import Cell, Table
@@ -320,7 +320,8 @@ def lists_implications(table: Table) -> bool:
 
 
 def _has_figures(row: Sequence[Cell]) -> bool:
-    return sum(FIGURE.fullmatch(cell.text) is not None for cell in row) > 1 or row[-1].text.isdecimal()
+    figures = (cell for cell in row if FIGURE.fullmatch(cell.text))
+    return row[-1].text.isdecimal() or any(islice(figures, 1, None))
 
 
 def _is_short_topic(text: str) -> bool:

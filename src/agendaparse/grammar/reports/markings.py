@@ -193,7 +193,7 @@ def _read_line(text: str, following: str) -> bool | None:
 
 def _is_answer(text: str) -> bool:
     """Whether a text answers the word before it, so that "Exempt" there is a label and no marking."""
-    denies = read_access(text) is False and _DENIAL.search(text) is not None
+    denies = _DENIAL.search(text) is not None and read_access(text) is False
     return (
         is_option(text) or (is_nil_value(text) and text[:1].isalpha()) or denies or _YES_OR_NO.match(text) is not None
     )

@@ -1,5 +1,6 @@
 """The roles of the columns of a performance table, from their headers."""
 
+import re
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
@@ -226,7 +227,7 @@ _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) |
     mitigating mitigation mitigations net residual score""".split()
 )
 """Words that occur in headers, whatever the subject of the table."""
-HEADER_SPACES = regex.compile(r"[\s.:*?]+")
+HEADER_SPACES = re.compile(r"[\s.:*?]+")
 
 
 def header_words(header: str) -> str:

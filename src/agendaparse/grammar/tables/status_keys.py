@@ -1,5 +1,6 @@
 """The wording of a key to a RAG table: "★ Above target", "Amber = within 10% of target", "↑ better than last year"."""
 
+import re
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
@@ -16,7 +17,7 @@ from agendaparse.grammar.text import contains_any, fold
 
 _SYMBOL_CHARACTERS = "".join(sorted({*ARROWS, *STATUS_SYMBOLS, *"★☆✶●○⬤◉■□◼◆◇♦⚠"} - {"=", "═"}))
 _SYMBOL = rf"{regex.escape(_SYMBOL_CHARACTERS)}\uf021-\uf0ff"
-_HAS_SYMBOL = regex.compile(rf"[{_SYMBOL}]")
+_HAS_SYMBOL = re.compile(rf"[{_SYMBOL}]")  # `regex` would compare each character with each symbol
 _SYMBOL_ENTRY = regex.compile(rf"([{_SYMBOL}])\ufe0f?\)?\s*[-–—=:]*\s*(\p{{L}}[^{_SYMBOL};|]*)")
 _COLOUR = rf"\b(?:{'|'.join(COLOUR_WORDS)}|purple)\b"
 _KEY_COLOURS = frozenset({*COLOUR_WORDS, "purple"})

@@ -22,7 +22,7 @@ def with_derived_values(pack: AgendaPack, history: History) -> AgendaPack:
     """
     minutes = tuple(_in_minutes(paper, history.at("minutes", index)) for index, paper in enumerate(pack.minutes))
     reports = tuple(_in_report(paper, history.at("reports", index)) for index, paper in enumerate(pack.reports))
-    return pack.model_copy(update={"minutes": minutes, "reports": reports})
+    return _changed(pack, minutes=minutes, reports=reports)
 
 
 def _in_report(report: Report, history: History) -> Report:
@@ -30,14 +30,12 @@ def _in_report(report: Report, history: History) -> Report:
         with_one_wording(recommendation, history.at("recommendations", index))
         for index, recommendation in enumerate(report.recommendations)
     )
-    if recommendations == report.recommendations:
-        return report
-    return report.model_copy(update={"recommendations": recommendations})
+    return _changed(report, recommendations=recommendations)
 
 
 def _in_minutes(minutes: Minutes, history: History) -> Minutes:
     items = tuple(_in_item(item, history.at("items", index)) for index, item in enumerate(minutes.items))
-    return minutes.model_copy(update={"items": items})
+    return _changed(minutes, items=items)
 
 
 def _in_item(item: MinuteItem, history: History) -> MinuteItem:
@@ -49,9 +47,9 @@ def _in_item(item: MinuteItem, history: History) -> MinuteItem:
     return _changed(item, deferred=_is_deferred(item, history.earlier(MinuteItem)))
 
 
-def _changed(item: MinuteItem, **values: object) -> MinuteItem:
-    is_same = all(getattr(item, name) == value for name, value in values.items())
-    return item if is_same else item.model_copy(update=values)
+def _changed[R: (AgendaPack, Minutes, MinuteItem, Report)](record: R, **values: object) -> R:
+    is_same = all(getattr(record, name) == value for name, value in values.items())
+    return record if is_same else record.model_copy(update=values)
 
 
 def _worded(item: MinuteItem, index: int, history: History) -> Motion:

@@ -110,6 +110,7 @@ def _has_marked_page(section: Section) -> bool:
 
 
 def _heads_text(lines: Sequence[str]) -> bool:
-    marks = list(read_markings(lines))
-    has_text = any(not mark and len(line.split()) > MAX_MARK_WORDS for line, mark in zip(lines, marks, strict=True))
-    return any(marks[:TOP_BLOCKS]) and (has_text or len(lines) > TOP_BLOCKS)
+    if not any(islice(read_markings(lines), TOP_BLOCKS)):
+        return False
+    unmarked = (line for line, mark in zip(lines, read_markings(lines), strict=True) if not mark)
+    return len(lines) > TOP_BLOCKS or any(len(line.split()) > MAX_MARK_WORDS for line in unmarked)

@@ -102,26 +102,27 @@ class ObjectReader:
             if count == 0:  # an empty path clips everything away
                 return True
             if MIN_CORNERS <= count <= MAX_CORNERS:  # only rectangles are used to hide text
-                corner = self._point(bindings.clip_segment(clip, path, 0))
-                opposite = self._point(bindings.clip_segment(clip, path, 2))
+                corner = self._point(bindings.pointer(bindings.clip_segment(clip, path, 0)))
+                opposite = self._point(bindings.pointer(bindings.clip_segment(clip, path, 2)))
                 if _is_outside(box, box_of(container, corner + opposite)):
                     return True
         return False
 
     def shapes(self, handle: int, container: Matrix, mcid: int | None, *, outlines: bool) -> list[Shape]:
         """Read a path as rules, areas and frames, or else as one drawing. Without `outlines`, an icon has one point."""
-        bindings.get_draw_mode(handle, *self._mode_addresses)
+        path = bindings.pointer(handle)
+        bindings.get_draw_mode(path, *self._mode_addresses)
         filled, stroked = self._modes
         fill = self.colour(bindings.get_fill, handle) if filled else None
         stroke = self.colour(bindings.get_stroke, handle) if stroked else None
         if fill is None and stroke is None:
             return []
-        count = bindings.count_segments(handle)
+        count = bindings.count_segments(path)
         bounds = self.bounds(handle, container)
         if count <= MAX_CORNERS and min(bounds.width, bounds.height) <= MAX_RULE_THICKNESS_PT:
             return [Shape("rule", bounds, fill, stroke, (), mcid)]
         is_icon = max(bounds.width, bounds.height) <= MAX_ICON_SIZE_PT
-        subpaths = self._subpaths(handle, count, self.matrix(handle, container), whole=is_icon and outlines)
+        subpaths = self._subpaths(path, count, self.matrix(handle, container), whole=is_icon and outlines)
         if all(subpath.is_rectilinear for subpath in subpaths):
             return [subpath.shape(fill, stroke, mcid) for subpath in subpaths]
         points = tuple(point for subpath in subpaths for point in subpath.points) if is_icon else ()
@@ -144,11 +145,11 @@ class ObjectReader:
             paints.append(Paint("scribble", shapes[0].box, shapes[0].stroke, handle))
         return paints
 
-    def _subpaths(self, handle: int, count: int, matrix: Matrix, *, whole: bool) -> list[_Subpath]:
+    def _subpaths(self, path: object, count: int, matrix: Matrix, *, whole: bool) -> list[_Subpath]:
         """The parts of a path. Unless the `whole` is needed, it is read only until it turns out to be a drawing."""
         subpaths: list[_Subpath] = []
         for index in range(min(count, MAX_SEGMENTS)):
-            segment = bindings.path_segment(handle, index)
+            segment = bindings.pointer(bindings.path_segment(path, index))
             x, y = self._point(segment)
             x, y = apply(matrix, x, y)
             point = (rounded(x), rounded(y))
@@ -162,7 +163,7 @@ class ObjectReader:
                     break
         return [subpath for subpath in subpaths if len(subpath.points) > 1]
 
-    def _point(self, segment: int) -> Point:
+    def _point(self, segment: object) -> Point:
         bindings.get_point(segment, self._float_addresses[0], self._float_addresses[1])
         return self._floats[0], self._floats[1]
 

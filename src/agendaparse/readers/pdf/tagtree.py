@@ -101,7 +101,7 @@ class _TreeReader:
         role = self._roles.get(entries["/S"]) or self._standard_role(entries["/S"])
         if role in _TRANSPARENT:
             return siblings
-        spans = self._spans(entries.get("/A")) if role in _CELLS else (1, 1)
+        spans = self._spans(entries["/A"]) if role in _CELLS and "/A" in entries else (1, 1)
         tag = Tag(role, [], *spans, self._alt(entries))
         siblings.append(tag)
         return tag.children
