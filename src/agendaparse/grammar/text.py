@@ -137,6 +137,11 @@ def contains_any(text: str, words: Iterable[str]) -> bool:
     return False
 
 
+def ascii_lower_case(text: str) -> str:
+    """A long text for `contains_any`, with "?" for what is not ASCII. One "’" makes `lower` several times slower."""
+    return text.encode("ascii", "replace").lower().decode()
+
+
 def stems_of(words: Iterable[str]) -> tuple[str, ...]:
     """Shorten a list for `contains_any`, by leaving out each word that contains another: "resolved" after "resolve"."""
     unique = set(words)

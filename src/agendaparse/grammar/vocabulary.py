@@ -19,7 +19,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import lru_cache, wraps
-from typing import Any, Literal
+from typing import Any, Literal, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
@@ -100,9 +100,15 @@ def cached[T, **P](maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
                 return built_in(*args, **kwargs) if kwargs else built_in(*args)  # which copies no dictionary
             return by_vocabulary(vocabulary, *args, **kwargs)
 
+        @wraps(function)
+        def look_up_one(argument: Any, /) -> T:  # most have one argument, and packing it costs more than the look-up
+            vocabulary = active()
+            return built_in(argument) if vocabulary is BUILT_IN else by_vocabulary(vocabulary, argument)
+
         register_cache(built_in.cache_clear)
         register_cache(by_vocabulary.cache_clear)
-        return look_up
+        code = function.__code__
+        return cast("Callable[P, T]", look_up_one) if (code.co_argcount, code.co_kwonlyargcount) == (1, 0) else look_up
 
     return decorate
 

@@ -20,6 +20,7 @@ from agendaparse.grammar.tables.plan_columns import plan_role
 from agendaparse.grammar.tables.plan_dates import has_no_date, is_only_time, is_planned_time, is_unscheduled
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.tables.typed_rows import GAP, Aligner, TypedRow, TypedTable, align_characters, filled_lines
+from agendaparse.grammar.text import ascii_lower_case, contains_any
 from agendaparse.limits import check_table_size
 
 MAX_LINES_TO_DATES = 20  # from the name of a plan, or from the end of its last table
@@ -34,8 +35,7 @@ _Splitter = Callable[[int], list[str]]
 
 def mentions_plan(text: str) -> bool:
     """Whether a text has a usual name of a plan. It is quick enough to ask of every page."""
-    lower = text.lower()
-    return any(name in lower for name in _NAMES)
+    return contains_any(ascii_lower_case(text), _NAMES)
 
 
 def heads_meetings(cells: Sequence[str]) -> bool:

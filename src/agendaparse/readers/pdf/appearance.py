@@ -9,6 +9,7 @@ import pypdfium2.raw as c
 from agendaparse.document import Style
 from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.pdf import bindings
+from agendaparse.readers.pdf.bindings import Pointer
 from agendaparse.readers.pdf.fonts import Widths, descriptive_name, is_bold, is_italic, plain_name
 from agendaparse.readers.pdf.geometry import is_askew, is_slanted, rotation_of
 from agendaparse.readers.pdf.matrix import Matrix, apply
@@ -25,8 +26,8 @@ _X, _Y = 9, 10
 _WITHOUT_ORIGIN = _NUMBERS[:_X]
 
 
-def settings_of(text: object) -> tuple[Settings, float, float]:
-    """The settings of a text object, given as a `bindings.pointer`, and the x and y at which it starts."""
+def settings_of(text: Pointer) -> tuple[Settings, float, float]:
+    """The settings of a text object, and the x and y at which it starts."""
     bindings.get_font_size(text, _SIZE)
     bindings.get_matrix(text, _MATRIX)
     has_fill = bindings.get_fill(text, _RED, _GREEN, _BLUE, _ALPHA)
@@ -104,24 +105,24 @@ class Appearances:
         """The widths of each font that was used, by its name."""
         return {font.name: widths for font, widths in self._fonts.values()}
 
-    def of(self, handle: int, container: Matrix) -> tuple[Appearance, Point]:
+    def of(self, text: Pointer, container: Matrix) -> tuple[Appearance, Point]:
         """The appearance of a text object, and the point on the page at which it starts."""
-        settings, x, y = settings_of(bindings.pointer(handle))
-        appearance = self._known.get((settings, container)) or self._add(handle, settings, container)
+        settings, x, y = settings_of(text)
+        appearance = self._known.get((settings, container)) or self._add(text, settings, container)
         return appearance, apply(container, x, y)
 
     def in_bold(self, style: Style) -> Style:
         """The same style, but bold."""
         return self._styles.intern(style._replace(bold=True))
 
-    def _add(self, handle: int, settings: Settings, container: Matrix) -> Appearance:
+    def _add(self, text: Pointer, settings: Settings, container: Matrix) -> Appearance:
         _, address, mode, _ = settings
         if address not in self._fonts:
             self._fonts[address] = self._styles.font_at(address), Widths(address)
         font, widths = self._fonts[address]
-        along_x, along_y, up_x, up_y, _, _ = self._objects.matrix(handle, container)
-        colour = self._objects.colour(bindings.get_fill, handle)
-        em = self._objects.font_size(handle) * sqrt(up_x * up_x + up_y * up_y)
+        along_x, along_y, up_x, up_y, _, _ = self._objects.matrix(text, container)
+        colour = self._objects.colour(bindings.get_fill, text)
+        em = self._objects.font_size(text) * sqrt(up_x * up_x + up_y * up_y)
         rotation = rotation_of(along_x, along_y)
         style = Style(
             font.name,

@@ -7,15 +7,17 @@ handles and output parameters are integers, and a null handle is None.
 import ctypes
 from collections.abc import Callable
 from ctypes import c_float, c_int, c_uint
-from typing import Any
+from typing import Any, NewType, cast
 
 import pypdfium2.raw as c
 
 _PTR = ctypes.c_void_p
 _TYPES: dict[str, Any] = {"f": c_float, "d": ctypes.c_double, "i": c_int, "I": c_uint}
 
-pointer: Callable[[int], object] = _PTR.from_param
-"""Turn an address into an argument that ctypes need not convert."""
+Pointer = NewType("Pointer", object)
+"""An address as an argument that ctypes need not convert."""
+
+pointer = cast("Callable[[int], Pointer]", _PTR.from_param)
 
 
 def address_of(handle: Any) -> int:
@@ -29,7 +31,7 @@ def _bind(function: Any, result: Any, *arguments: Any) -> Callable[..., Any]:
     return bound
 
 
-def out_buffer(kind: str, size: int) -> tuple[Any, tuple[object, ...]]:
+def out_buffer(kind: str, size: int) -> tuple[Any, tuple[Pointer, ...]]:
     """Allocate `size` numbers for output parameters, and return a view of them and a `pointer` to each.
 
     `kind` is a `struct` code: "f", "d", "i" or "I". A view unpacks several times as fast as a ctypes array.

@@ -9,6 +9,7 @@ from functools import lru_cache
 
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.appearance import Appearances, settings_of
+from agendaparse.readers.pdf.bindings import Pointer
 from agendaparse.readers.pdf.geometry import MAX_GAP
 from agendaparse.readers.pdf.matrix import Matrix
 from agendaparse.readers.pdf.spacing import MIN_SPACE
@@ -32,14 +33,15 @@ def group_letters(
     last_state = None
     last_right = em = 0.0
     for position, (handle, raw, start) in enumerate(letters):
-        state = _state_of(handle)
+        text = bindings.pointer(handle)
+        state = _state_of(text)
         left, _, right, _ = characters.advance_box(start) or (0.0, 0.0, 0.0, 0.0)
         is_alike = state == last_state
         if not (is_alike and start == end and em and _continues((left - last_right) / em, start, characters)):
             if position:
                 yield letters[first:position]
             first = position
-            em = em if is_alike else appearances.of(handle, container)[0].em
+            em = em if is_alike else appearances.of(text, container)[0].em
         last_state = state
         last_right = right
         end = start + len(raw)
@@ -53,9 +55,8 @@ def _continues(gap: float, start: int, characters: TextPage) -> bool:
     return -MIN_SPACE < gap < MAX_LETTER_GAP and start not in characters.after_space
 
 
-def _state_of(handle: int) -> tuple[object, ...]:
+def _state_of(text: Pointer) -> tuple[object, ...]:
     """Everything that the letters of one run share: settings, baseline, marked content and clipping path."""
-    text = bindings.pointer(handle)
     settings, _, baseline = settings_of(text)
     clip = bindings.pointer(bindings.clip_of(text))
     paths = bindings.count_clip_paths(clip)

@@ -9,6 +9,7 @@ import pypdfium2.raw as c
 
 from agendaparse.document import Box, Page, Shape
 from agendaparse.readers.pdf import bindings
+from agendaparse.readers.pdf.bindings import Pointer
 from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose, rounded
 from agendaparse.readers.pdf.suspects import Paint
 
@@ -46,7 +47,7 @@ class _Subpath:
 
 
 class ObjectReader:
-    """Queries page objects by address. `container` is always the matrix of the page or form that holds the object."""
+    """Queries page objects. `container` is always the matrix of the page or form that holds the object."""
 
     def __init__(self) -> None:
         """Allocate the buffers that PDFium writes its results to."""
@@ -55,14 +56,14 @@ class ObjectReader:
         self._colour, self._colour_addresses = bindings.out_buffer("I", 4)
         self._modes, self._mode_addresses = bindings.out_buffer("i", 2)
 
-    def matrix(self, handle: int, container: Matrix) -> Matrix:
+    def matrix(self, drawn: Pointer, container: Matrix) -> Matrix:
         """The transformation from the object's own space to the page."""
-        bindings.get_matrix(bindings.pointer(handle), self._float_addresses[0])
+        bindings.get_matrix(drawn, self._float_addresses[0])
         return compose(self._floats, container)
 
-    def bounds(self, handle: int, container: Matrix) -> Box:
+    def bounds(self, drawn: Pointer, container: Matrix) -> Box:
         """The bounding box on the page."""
-        bindings.get_bounds(bindings.pointer(handle), *self._rect_addresses)
+        bindings.get_bounds(drawn, *self._rect_addresses)
         return box_of(container, self._rect)
 
     def has_ink(self, handle: int) -> bool:
@@ -80,23 +81,23 @@ class ObjectReader:
             sizes.append((right - left, top - bottom))
         return all(isclose(side, same, rel_tol=SAME_SIZE_SHARE) for side, same in zip(*sizes, strict=True))
 
-    def font_size(self, handle: int) -> float:
+    def font_size(self, drawn: Pointer) -> float:
         """The font size of a text object, before its matrix is applied."""
-        bindings.get_font_size(bindings.pointer(handle), self._float_addresses[0])
+        bindings.get_font_size(drawn, self._float_addresses[0])
         return float(self._floats[0])
 
-    def colour(self, getter: Callable[..., int], handle: int) -> int | None:
+    def colour(self, getter: Callable[..., int], drawn: Pointer) -> int | None:
         """The fill or stroke colour as 0xRRGGBB; None if it is fully transparent."""
-        if not getter(bindings.pointer(handle), *self._colour_addresses):
+        if not getter(drawn, *self._colour_addresses):
             return None
         red, green, blue, alpha = self._colour
         return red << 16 | green << 8 | blue if alpha else None
 
-    def is_clipped_away(self, handle: int, box: Box, container: Matrix, page: Page) -> bool:
+    def is_clipped_away(self, drawn: Pointer, box: Box, container: Matrix, page: Page) -> bool:
         """Whether a box of an object is off the page or entirely outside its clipping path."""
         if _is_outside(box, (0.0, 0.0, page.width, page.height)):
             return True
-        clip = bindings.pointer(bindings.clip_of(bindings.pointer(handle)))
+        clip = bindings.pointer(bindings.clip_of(drawn))
         for path in range(bindings.count_clip_paths(clip)):
             count = bindings.count_clip_segments(clip, path)
             if count == 0:  # an empty path clips everything away
@@ -108,21 +109,20 @@ class ObjectReader:
                     return True
         return False
 
-    def shapes(self, handle: int, container: Matrix, mcid: int | None, *, outlines: bool) -> list[Shape]:
+    def shapes(self, drawn: Pointer, container: Matrix, mcid: int | None, *, outlines: bool) -> list[Shape]:
         """Read a path as rules, areas and frames, or else as one drawing. Without `outlines`, an icon has one point."""
-        path = bindings.pointer(handle)
-        bindings.get_draw_mode(path, *self._mode_addresses)
+        bindings.get_draw_mode(drawn, *self._mode_addresses)
         filled, stroked = self._modes
-        fill = self.colour(bindings.get_fill, handle) if filled else None
-        stroke = self.colour(bindings.get_stroke, handle) if stroked else None
+        fill = self.colour(bindings.get_fill, drawn) if filled else None
+        stroke = self.colour(bindings.get_stroke, drawn) if stroked else None
         if fill is None and stroke is None:
             return []
-        count = bindings.count_segments(path)
-        bounds = self.bounds(handle, container)
+        count = bindings.count_segments(drawn)
+        bounds = self.bounds(drawn, container)
         if count <= MAX_CORNERS and min(bounds.width, bounds.height) <= MAX_RULE_THICKNESS_PT:
             return [Shape("rule", bounds, fill, stroke, (), mcid)]
         is_icon = max(bounds.width, bounds.height) <= MAX_ICON_SIZE_PT
-        subpaths = self._subpaths(path, count, self.matrix(handle, container), whole=is_icon and outlines)
+        subpaths = self._subpaths(drawn, count, self.matrix(drawn, container), whole=is_icon and outlines)
         if all(subpath.is_rectilinear for subpath in subpaths):
             return [subpath.shape(fill, stroke, mcid) for subpath in subpaths]
         points = tuple(point for subpath in subpaths for point in subpath.points) if is_icon else ()
@@ -137,15 +137,16 @@ class ObjectReader:
         ]
         if paints or not shapes or shapes[0].stroke is None:
             return paints
-        bindings.get_stroke_width(handle, self._float_addresses[0])
+        drawn = bindings.pointer(handle)
+        bindings.get_stroke_width(drawn, self._float_addresses[0])
         width = self._floats[0]
-        if width * hypot(*self.matrix(handle, container)[:2]) > MAX_RULE_THICKNESS_PT:
-            paints.append(Paint("drawing", self.bounds(handle, container), shapes[0].stroke, handle))
+        if width * hypot(*self.matrix(drawn, container)[:2]) > MAX_RULE_THICKNESS_PT:
+            paints.append(Paint("drawing", self.bounds(drawn, container), shapes[0].stroke, handle))
         if shapes[0].kind == "drawing":
             paints.append(Paint("scribble", shapes[0].box, shapes[0].stroke, handle))
         return paints
 
-    def _subpaths(self, path: object, count: int, matrix: Matrix, *, whole: bool) -> list[_Subpath]:
+    def _subpaths(self, path: Pointer, count: int, matrix: Matrix, *, whole: bool) -> list[_Subpath]:
         """The parts of a path. Unless the `whole` is needed, it is read only until it turns out to be a drawing."""
         subpaths: list[_Subpath] = []
         for index in range(min(count, MAX_SEGMENTS)):
@@ -163,7 +164,7 @@ class ObjectReader:
                     break
         return [subpath for subpath in subpaths if len(subpath.points) > 1]
 
-    def _point(self, segment: object) -> Point:
+    def _point(self, segment: Pointer) -> Point:
         bindings.get_point(segment, self._float_addresses[0], self._float_addresses[1])
         return self._floats[0], self._floats[1]
 
@@ -180,7 +181,7 @@ def _is_outside(run: Box, area: tuple[float, float, float, float]) -> bool:
     return run.x1 - 1.0 <= x0 or run.x0 + 1.0 >= x1 or run.bottom - 1.0 <= top or run.top + 1.0 >= bottom
 
 
-def marked_content_id(handle: int, form: int | None) -> int | None:
+def marked_content_id(drawn: Pointer, form: int | None) -> int | None:
     """The id on the page. An object in a form XObject gets the id of the form, because its own ids are separate."""
-    mcid: int = bindings.mcid_of(bindings.pointer(form or handle))
+    mcid: int = bindings.mcid_of(bindings.pointer(form) if form else drawn)
     return mcid if mcid >= 0 else None

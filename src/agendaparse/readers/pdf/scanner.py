@@ -195,7 +195,7 @@ class PageScanner:
             if kind == c.FPDF_PAGEOBJ_FORM:
                 count = bindings.count_form_objects(handle) if depth < MAX_FORM_DEPTH else 0
                 inner = (bindings.form_object(handle, i) for i in range(count))
-                within = self._objects.matrix(handle, matrix)
+                within = self._objects.matrix(bindings.pointer(handle), matrix)
                 yield from self._flatten(page, inner, within, form or handle, depth + 1, is_off)
             elif not is_off:
                 yield handle, (kind, matrix, form)
@@ -203,9 +203,10 @@ class PageScanner:
                 page.text.add_hidden(handle, matrix, form)
 
     def _read_graphic(self, page: OpenPage, handle: int, kind: int, container: Matrix, form: int | None) -> None:
-        mcid = marked_content_id(handle, form)
+        drawn = bindings.pointer(handle)
+        mcid = marked_content_id(drawn, form)
         if kind == c.FPDF_PAGEOBJ_PATH:
-            shapes = self._objects.shapes(handle, container, mcid, outlines=page.points < MAX_ICON_POINTS)
+            shapes = self._objects.shapes(drawn, container, mcid, outlines=page.points < MAX_ICON_POINTS)
             page.points += len(shapes[0].points) if shapes else 0
             page.result.shapes += shapes
             if len(shapes) != 1 or not is_thin(shapes[0]):  # most paths are borders
@@ -213,10 +214,10 @@ class PageScanner:
                 is_blank = not page.paints and not page.text.texts  # many producers first paint the page white
                 page.paints += [one for one in paints if not (is_blank and one.kind == "area" and one.colour == WHITE)]
         elif kind == c.FPDF_PAGEOBJ_SHADING:
-            page.shadings.append(Shape("area", self._objects.bounds(handle, container), mcid=mcid))
+            page.shadings.append(Shape("area", self._objects.bounds(drawn, container), mcid=mcid))
             page.paints.append(Paint("picture", page.shadings[-1].box, handle=handle))
         elif kind == c.FPDF_PAGEOBJ_IMAGE:
-            image = Image(self._objects.bounds(handle, container), mcid=mcid)
+            image = Image(self._objects.bounds(drawn, container), mcid=mcid)
             if is_icon_sized(image.box):
                 image.colour, image.outline = colour_and_outline(self._document, page.handle, handle, image.box)
             page.result.images.append(image)

@@ -7,6 +7,7 @@ from typing import Literal
 from agendaparse.document import Box, Page, Run
 from agendaparse.readers.invisible import MAX_SPECK_PT, count_words
 from agendaparse.readers.pdf.appearance import Appearance, Appearances
+from agendaparse.readers.pdf.bindings import Pointer, pointer
 from agendaparse.readers.pdf.gaps import Part, is_loose, trimmed_box
 from agendaparse.readers.pdf.geometry import text_box
 from agendaparse.readers.pdf.letters import BLOCKS, group_letters, is_letter_object
@@ -96,8 +97,9 @@ class TextReader:
         """Read a text object on a hidden layer."""
         _, raw, _ = self._characters.texts.get(handle, _NO_TEXT)
         if text := clean(raw).strip():
-            appearance, origin = self._appearances.of(handle, container)
-            self._page.invisible.append(self._run(handle, text, appearance, origin, container, form))
+            drawn = pointer(handle)
+            appearance, origin = self._appearances.of(drawn, container)
+            self._page.invisible.append(self._run(drawn, text, appearance, origin, container, form))
 
     def _add_letters(self, letters: Sequence[TextObject], container: Matrix, form: int | None) -> None:
         """Read consecutive letters, with one run for each phrase."""
@@ -116,14 +118,14 @@ class TextReader:
 
     def _plain_run(self, phrase: Sequence[TextObject], container: Matrix, form: int | None) -> Run | None:
         """The run of a phrase; None unless it is level, and its first and last letter are shown."""
-        handle = phrase[0][0]
-        appearance, origin = self._appearances.of(handle, container)
-        run = self._run(handle, "".join([raw for _, raw, _ in phrase]), appearance, origin, container, form)
+        drawn = pointer(phrase[0][0])
+        appearance, origin = self._appearances.of(drawn, container)
+        run = self._run(drawn, "".join([raw for _, raw, _ in phrase]), appearance, origin, container, form)
         if run.rotation or run.hidden:
             return None
         letters = ((run, raw, start) for _, raw, start in (phrase[0], phrase[-1]))
         ends = [trimmed_box(letter, self._characters, self._to_page) for letter in letters]
-        if any(self._objects.is_clipped_away(handle, box, container, self._page) for box in ends):
+        if any(self._objects.is_clipped_away(drawn, box, container, self._page) for box in ends):
             return None
         run.box = Box.around(ends)
         return run
@@ -139,8 +141,9 @@ class TextReader:
         """Read a text object as one run, or as several if it has superscripts."""
         handle, raw, start = text
         characters = self._characters
-        appearance, origin = self._appearances.of(handle, container)
-        run = self._run(handle, clean(raw), appearance, origin, container, form)
+        drawn = pointer(handle)
+        appearance, origin = self._appearances.of(drawn, container)
+        run = self._run(drawn, clean(raw), appearance, origin, container, form)
         parts: list[Part] = []
         self._recent.append((handle, origin, parts))
         if not run.text.strip():  # an accent that was joined to its letter
@@ -149,7 +152,7 @@ class TextReader:
             raw, run.text = joined, clean(joined)
         if raw[0] in BLANK or raw[-1] in BLANK or len(raw) == 1:
             run.box = trimmed_box((run, raw, start), characters, self._to_page)
-        if self._objects.is_clipped_away(handle, run.box, container, self._page):
+        if self._objects.is_clipped_away(drawn, run.box, container, self._page):
             if run.hidden:  # a word of a scan that was cropped off
                 self._page.invisible.append(run)
                 return
@@ -165,14 +168,14 @@ class TextReader:
         self.paints_before.append(len(self._paints))
 
     def _run(
-        self, handle: int, text: str, appearance: Appearance, origin: Point, container: Matrix, form: int | None
+        self, drawn: Pointer, text: str, appearance: Appearance, origin: Point, container: Matrix, form: int | None
     ) -> Run:
         x, y = origin
         style, rotation = appearance.style, appearance.rotation
-        bounds = self._objects.bounds(handle, container)
+        bounds = self._objects.bounds(drawn, container)
         box = bounds if appearance.askew else text_box(bounds, x, y, style.size, rotation)
         baseline = rounded(y if rotation in (0, 180) else x)
-        run = Run(text, box, baseline, style, rotation, marked_content_id(handle, form), form is not None)
+        run = Run(text, box, baseline, style, rotation, marked_content_id(drawn, form), form is not None)
         run.askew, run.hidden = appearance.askew, appearance.is_unpainted  # keywords would double the cost
         if style.size <= MAX_SPECK_PT and min(bounds.width, bounds.height) <= MAX_SPECK_PT and count_words(text):
             run.hidden = True  # its bounds are tested too, because a Type 3 font can have any nominal size
@@ -180,7 +183,7 @@ class TextReader:
 
     def _note_copy(self, copy: int, container: Matrix) -> None:
         """Note the recent text that is drawn again at about its place. A copy just beside it makes it bold."""
-        *_, x, y = self._objects.matrix(copy, container)
+        *_, x, y = self._objects.matrix(pointer(copy), container)
         for original, (original_x, original_y), parts in self._recent:
             right, down = x - original_x, y - original_y
             offset = abs(right) + abs(down)

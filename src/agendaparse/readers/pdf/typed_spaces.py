@@ -12,7 +12,7 @@ from itertools import groupby, pairwise
 
 from agendaparse.grammar.tables.typed import mentions_status
 from agendaparse.grammar.tables.typed_plans import heads_meetings, mentions_plan
-from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.text import ascii_lower_case, contains_any
 from agendaparse.readers.pdf.fonts import Widths
 from agendaparse.readers.pdf.gaps import Part, TypedSpaces
 from agendaparse.readers.pdf.matrix import Matrix, apply
@@ -37,7 +37,7 @@ class SpaceCounter:
 
     def typed_rows(self, parts: Sequence[Part]) -> dict[int, TypedSpaces]:
         """The typed spaces of each line that may be a row, under the start of each of its parts. Usually none."""
-        page = self.characters.chars.lower()
+        page = ascii_lower_case(self.characters.chars)
         hints = [hint for hint in _HINTS if hint in page]
         has_plan = mentions_plan(page)
         if not (hints or has_plan):
