@@ -39,7 +39,8 @@ def decide_kinds(
         ctx: Collects the diagnostics.
     """
     has_items = bool(index.agenda.listed)
-    papers, minutes = resolve_kinds(papers, ctx, has_agenda=has_items, front=index.front, reports=reports)
+    papers, labelled = resolve_kinds(papers, ctx, has_agenda=has_items, front=index.front, reports=reports)
+    reports = [*reports, *labelled.reports]
     if any(paper.kind == "report" for paper in papers[:-1]):
         from agendaparse.pipeline.classify.attached_reports import attach_documents  # slow to import
 
@@ -50,7 +51,7 @@ def decide_kinds(
     for paper in papers:
         logger.debug("PDF pages %d to %d: %s", paper.first_page, paper.last_page, paper.kind)
     has_front_sheet = any(paper.kind in FRONT_KINDS for paper in papers)
-    return LabelledPack(papers, index.agenda if has_front_sheet else Agenda(), FrontSheet(), minutes, reports)
+    return LabelledPack(papers, index.agenda if has_front_sheet else Agenda(), FrontSheet(), labelled.minutes, reports)
 
 
 def _with_decisions(

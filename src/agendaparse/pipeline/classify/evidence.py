@@ -325,6 +325,11 @@ class KindEvidence:
         headings = (block.text for index, block in blocks if index == 0 or block.kind == "heading")
         return any(map(is_plan_title, (self.paper.title or "", *headings))) and self.has_plan
 
+    @property
+    def new_report(self) -> ReportStructure | None:
+        """Its structure as a report, if that had to be found for its evidence."""
+        return None if self._known_report else vars(self).get("_report")
+
     @cached_property
     def _report(self) -> ReportStructure | None:
         from agendaparse.extractors.reports.label import label_report  # slow to import

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.diagnostics import Severity
 from agendaparse.extractors.common.context import Context
@@ -13,6 +13,7 @@ from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import FRONT_KINDS, SectionKind
 from agendaparse.pipeline.classify.enclosures import is_from_other_meeting
 from agendaparse.pipeline.classify.evidence import ENCLOSURE_KINDS, KindEvidence, is_uncertain
+from agendaparse.pipeline.label import LabelledReport, label_reports
 from agendaparse.split import Paper
 from agendaparse.split.pages.first_pages import (
     is_appendix,
@@ -24,7 +25,13 @@ from agendaparse.split.paper import revise_papers
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes.outline import Outline
-    from agendaparse.pipeline.label import LabelledReport
+
+
+class Labelled(NamedTuple):
+    """The papers that had to be labelled to find their kinds, and so need not be labelled again."""
+
+    minutes: list[tuple[Paper, Outline]]
+    reports: list[LabelledReport]
 
 
 def resolve_kinds(
@@ -34,10 +41,8 @@ def resolve_kinds(
     has_agenda: bool = True,
     front: KindEvidence | None = None,
     reports: Sequence[LabelledReport] = (),
-) -> tuple[list[Paper], list[tuple[Paper, Outline]]]:
+) -> tuple[list[Paper], Labelled]:
     """Return the papers with their final kinds, and report `section-uncertain` for each that could be of two, or none.
-
-    The minutes that had to be labelled for this are returned too, so that they are not labelled again.
 
     Args:
         papers: The papers after the split.
@@ -51,7 +56,7 @@ def resolve_kinds(
     previous = {paper.place: before for before, paper in pairwise(printed)}
     standalone = len(printed) == 1
     is_pack = any(paper.agenda_item or paper.kind in (*FRONT_KINDS, "minutes", "report") for paper in printed[1:])
-    labelled: list[tuple[Paper, Outline]] = []
+    labelled = Labelled([], [])
 
     def resolve(proposed: Paper) -> Paper:
         if proposed.resumes_minutes:
@@ -73,10 +78,20 @@ def resolve_kinds(
             kind = _standalone_kind(paper.kind, evidence, has_agenda=has_agenda)
             paper = paper.as_kind(kind, "such a paper counts as that when it is published alone")
         if paper.kind == "minutes" and evidence.needs_minutes_structure and evidence.minutes is not None:
-            labelled.append((evidence.paper, evidence.minutes))
+            labelled.minutes.append((evidence.paper, evidence.minutes))
+        elif paper.kind == "report":
+            labelled.reports.extend(_reusable_reports(paper, evidence, ctx))
         return replace(paper, kind_choice=evidence.choice if is_uncertain(proposed) else None)
 
     return revise_papers(papers, resolve), labelled
+
+
+def _reusable_reports(paper: Paper, evidence: KindEvidence, ctx: Context) -> list[LabelledReport]:
+    """The reports in a paper, if its evidence has labelled it. That uses no title or running head from elsewhere."""
+    structure = evidence.new_report
+    if structure is None or paper.bookmarked or paper.running_heads or paper.listed_title:
+        return []
+    return label_reports([paper], [LabelledReport(evidence.paper, evidence.paper, structure, ())], ctx.fresh())
 
 
 def _confirmed(paper: Paper, evidence: KindEvidence, ctx: Context) -> Paper:
