@@ -10,7 +10,7 @@ from functools import lru_cache
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.appearance import Appearances, settings_of
 from agendaparse.readers.pdf.bindings import Pointer
-from agendaparse.readers.pdf.geometry import MAX_GAP
+from agendaparse.readers.pdf.geometry import MAX_GAP_WITH_SPACE
 from agendaparse.readers.pdf.matrix import Matrix
 from agendaparse.readers.pdf.spacing import MIN_SPACE
 from agendaparse.readers.pdf.textpage import TextObject, TextPage
@@ -29,6 +29,7 @@ def group_letters(
     letters: Sequence[TextObject], container: Matrix, characters: TextPage, appearances: Appearances
 ) -> Iterator[Sequence[TextObject]]:
     """Group consecutive letters of one form or page into phrases: in one style and on one line, without wide gaps."""
+    chars, after_space = characters.chars, characters.after_space
     first = end = 0  # the position of the phrase's first letter, and the index after its last character
     last_state = None
     last_right = em = 0.0
@@ -36,23 +37,24 @@ def group_letters(
         text = bindings.pointer(handle)
         state = _state_of(text)
         left, _, right, _ = characters.advance_box(start) or (0.0, 0.0, 0.0, 0.0)
-        is_alike = state == last_state
-        if not (is_alike and start == end and em and _continues((left - last_right) / em, start, characters)):
-            if position:
-                yield letters[first:position]
+        gap = left - last_right
+        # A gap must be certainly a word space, or certainly inside a word. `spacing` decides about all others.
+        if state != last_state:
+            em = appearances.of(text, container)[0].em
+            continues = False
+        elif start != end or not em:
+            continues = False
+        elif chars[start - 1] == " ":
+            continues = MIN_SPACE <= gap / em <= MAX_GAP_WITH_SPACE and characters.has_written_space(start - 1, start)
+        else:
+            continues = -MIN_SPACE < gap / em < MAX_LETTER_GAP and start not in after_space
+        if position and not continues:
+            yield letters[first:position]
             first = position
-            em = em if is_alike else appearances.of(text, container)[0].em
         last_state = state
         last_right = right
         end = start + len(raw)
     yield letters[first:]
-
-
-def _continues(gap: float, start: int, characters: TextPage) -> bool:
-    """Whether a gap is certainly inside a word, or certainly a word space. `spacing` decides about all others."""
-    if characters.chars[start - 1] == " ":
-        return MIN_SPACE <= gap <= MAX_GAP and characters.has_written_space(start - 1, start)
-    return -MIN_SPACE < gap < MAX_LETTER_GAP and start not in characters.after_space
 
 
 def _state_of(text: Pointer) -> tuple[object, ...]:

@@ -103,8 +103,8 @@ class ObjectReader:
             if count == 0:  # an empty path clips everything away
                 return True
             if MIN_CORNERS <= count <= MAX_CORNERS:  # only rectangles are used to hide text
-                corner = self._point(bindings.pointer(bindings.clip_segment(clip, path, 0)))
-                opposite = self._point(bindings.pointer(bindings.clip_segment(clip, path, 2)))
+                corner = self._corner(clip, path, 0)
+                opposite = self._corner(clip, path, 2)
                 if _is_outside(box, box_of(container, corner + opposite)):
                     return True
         return False
@@ -149,22 +149,25 @@ class ObjectReader:
     def _subpaths(self, path: Pointer, count: int, matrix: Matrix, *, whole: bool) -> list[_Subpath]:
         """The parts of a path. Unless the `whole` is needed, it is read only until it turns out to be a drawing."""
         subpaths: list[_Subpath] = []
+        floats, (x_at, y_at, *_) = self._floats, self._float_addresses
         for index in range(min(count, MAX_SEGMENTS)):
             segment = bindings.pointer(bindings.path_segment(path, index))
-            x, y = self._point(segment)
-            x, y = apply(matrix, x, y)
+            bindings.get_point(segment, x_at, y_at)
+            x, y = apply(matrix, floats[0], floats[1])
             point = (rounded(x), rounded(y))
             kind = bindings.segment_kind(segment)
             if kind == c.FPDF_SEGMENT_MOVETO or not subpaths:
                 subpaths.append(_Subpath([point]))
-            else:
-                subpaths[-1].points.append(point)
-                subpaths[-1].curved |= kind == c.FPDF_SEGMENT_BEZIERTO
-                if not whole and (subpaths[-1].curved or len(subpaths[-1].points) > MAX_CORNERS):
-                    break
+                continue
+            last = subpaths[-1]
+            last.points.append(point)
+            last.curved |= kind == c.FPDF_SEGMENT_BEZIERTO
+            if not whole and (last.curved or len(last.points) > MAX_CORNERS):
+                break
         return [subpath for subpath in subpaths if len(subpath.points) > 1]
 
-    def _point(self, segment: Pointer) -> Point:
+    def _corner(self, clip: Pointer, path: int, index: int) -> Point:
+        segment = bindings.pointer(bindings.clip_segment(clip, path, index))
         bindings.get_point(segment, self._float_addresses[0], self._float_addresses[1])
         return self._floats[0], self._floats[1]
 
