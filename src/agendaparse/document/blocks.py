@@ -313,6 +313,11 @@ class Cell:
         else:
             self.text = " ".join([text.strip() for block in blocks if (text := block.full_text)])
 
+    def without_fill(self) -> Cell:
+        """A copy that is not shaded. `replace` takes three times as long, and a banded table needs thousands."""
+        place = self.row, self.column, self.blocks, self.rowspan, self.colspan
+        return Cell(*place, None, self.header, self.page, self.box, self.drawings)
+
     @property
     def bold(self) -> bool:
         """Whether all its text is bold."""

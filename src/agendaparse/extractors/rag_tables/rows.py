@@ -305,7 +305,7 @@ def _remove_banding(rows: Sequence[BodyRow]) -> None:
         return
     for tint, shaded in banded.items():
         for row in shaded:
-            row.cells = {n: replace(cell, fill=None) if cell.fill == tint else cell for n, cell in row.cells.items()}
+            row.cells = {n: cell.without_fill() if cell.fill == tint else cell for n, cell in row.cells.items()}
 
 
 def merge_spanned_rows(rows: Sequence[BodyRow], title: int, status: int) -> list[BodyRow]:

@@ -21,6 +21,7 @@ _MISTYPED = regex.compile(  # or wrapped in a narrow cell: "£9.5 0", "£1, 200.
     r"£ *(?P<pounds>\d{1,3}(?:(?:, ?|[. ])\d{3}){1,3}|\d ?[\d,]{0,12})(?P<mark> ?\. ?|[,:-])(?P<pence>\d ?\d)"
 )
 _SPACED = regex.compile(r"£ +\d (?:\d{0,2}, ?\d{3}|\d\d?)(?:\.\d\d)?")  # as text from a sheet has it: "£ 1 ,250"
+_POSITIVE = frozenset({None, "+"})
 _DECIMALS = regex.compile(r"\.(\d{1,9})")
 _OWN_SCALE = regex.compile(rf"(?i){SCALE_WORD}")
 
@@ -37,6 +38,15 @@ class Amount(NamedTuple):
         return round(self.number * SCALE[self.unit], 2) if self.unit in SCALE else None
 
 
+class _Printed(NamedTuple):
+    """What a cell itself says of an amount."""
+
+    number: float
+    is_percent: bool
+    scale: str
+    has_pound_sign: bool
+
+
 @lru_cache(maxsize=4096)  # each reading of a list of payments tests the same cells
 def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     """Parse a cell that holds only an amount; None for any other cell.
@@ -45,6 +55,19 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
         text: The cell.
         unit: The unit of the column. A unit in the cell takes precedence, but "1.2m" is money only in a column of it.
     """
+    if (printed := _read_printed(text)) is None:
+        return None
+    if printed.is_percent:
+        unit = "%"
+    elif printed.scale:
+        unit = SCALE_WORDS.get(printed.scale) if printed.has_pound_sign or unit in SCALE else None
+    elif printed.has_pound_sign and unit not in SCALE:
+        unit = "£"
+    return Amount(printed.number, unit)
+
+
+@lru_cache(maxsize=4096)  # a cell is read without a unit, and then with that of its column
+def _read_printed(text: str) -> _Printed | None:
     if not any(map(str.isdecimal, text)):
         return None
     match = _AMOUNT.fullmatch(text.strip())
@@ -55,16 +78,9 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     number = parse_float(match["number"].replace(",", ""))
     if number is None:
         return None
-    if match["open"] or any(sign and sign != "+" for sign in (match["sign"], match["sign2"], match["after"])):
+    if match["open"] or not _POSITIVE.issuperset(match.group("sign", "sign2", "after")):
         number = -number
-    scale = (match["scale"] or "").casefold()
-    if match["percent"]:
-        unit = "%"
-    elif scale:
-        unit = SCALE_WORDS.get(scale) if match["pound"] or unit in SCALE else None
-    elif match["pound"] and unit not in SCALE:
-        unit = "£"
-    return Amount(number, unit)
+    return _Printed(number, bool(match["percent"]), (match["scale"] or "").casefold(), bool(match["pound"]))
 
 
 def decimal_places(text: str) -> int:

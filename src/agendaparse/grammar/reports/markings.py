@@ -184,7 +184,8 @@ def _read_line(text: str, following: str) -> bool | None:
     is_label = text.endswith((":", "?"))
     if field := _FIELD.match(text):
         value = field["value"] or (following if is_label or _is_answer(following) else "")
-        if (exempt := read_marked_field(field["label"], value)) is not None or _UNANSWERED.fullmatch(value):
+        exempt = read_marked_field(field["label"], value) if value else None
+        if exempt is not None or _UNANSWERED.fullmatch(value):
             return exempt
     if is_marking(text):
         return None if is_label and is_access_label(text) else True

@@ -142,8 +142,9 @@ def _labels_outside(rows: _Rows, cells: Sequence[TaggedCell], page: DrawnPage) -
     tagged = {id(run) for cell in cells for run in cell.runs.get(page.number, ())}
     boxes = [text.box for row in with_figures for text in row]
     top, bottom = min(box.top - box.height for box in boxes), max(box.bottom + box.height for box in boxes)
-    level = (run for run in page.runs if id(run) not in tagged and top <= run.box.mid_y <= bottom)
-    others = [run for run in level if not run.rotation and has_word(run.text)]
+    right = max(text.box.x0 for row in with_figures for text in row if text.is_figure)
+    beside = [run for run in page.runs if id(run) not in tagged and run.box.x1 <= right and not run.rotation]
+    others = [run for run in beside if top <= run.box.mid_y <= bottom and has_word(run.text)]
     if not others:  # nearly every table
         return []
     others.sort(key=lambda run: run.box.mid_y)

@@ -102,7 +102,7 @@ class _TreeReader:
         if role in _TRANSPARENT:
             return siblings
         spans = self._spans(entries["/A"]) if role in _CELLS and "/A" in entries else (1, 1)
-        tag = Tag(role, [], *spans, self._alt(entries))
+        tag = Tag(role, [], *spans, self._alt(entries["/Alt"]) if "/Alt" in entries else None)
         siblings.append(tag)
         return tag.children
 
@@ -131,11 +131,9 @@ class _TreeReader:
                 colspan = max(colspan, int(self._resolve(entry.get("/ColSpan", 1))))
         return min(rowspan, MAX_ROWSPAN), min(colspan, MAX_COLSPAN)
 
-    def _alt(self, element: Dictionary) -> str | None:
+    def _alt(self, entry: Any) -> str:
         """The alternative text of an element. qpdf writes "b:" and hexadecimal for a string that is not text."""
-        if "/Alt" not in element:
-            return None
-        value = self._resolve(element["/Alt"])
+        value = self._resolve(entry)
         if not isinstance(value, str):
             return ""
         return bytes.fromhex(value[2:]).decode("latin-1") if value.startswith("b:") else value.removeprefix("u:")

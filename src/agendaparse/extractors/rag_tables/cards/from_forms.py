@@ -187,7 +187,7 @@ class FormReader:
         if labels_status(row[0].text) and not any(cell.text for cell in row[1:]):
             return list(row)  # no header: "RAG status" and an empty cell, both in the colour of the status
         if len({cell.fill for cell in row}) == 1 and (row[0].row == 0 or self._is_header(row)):
-            return [row[0], *(replace(cell, fill=None) for cell in row[1:])]
+            return [row[0], *(cell.without_fill() for cell in row[1:])]
         return list(row)
 
     def _labels_next(self, cell: Cell, rest: Row, below: Sequence[Row], *, is_plain: bool) -> bool:
