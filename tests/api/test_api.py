@@ -144,6 +144,20 @@ def test_the_pages_are_freed_before_the_collector_resumes(monkeypatch: pytest.Mo
     assert counts == [before]
 
 
+def test_the_sections_of_a_report_are_freed_without_the_collector(monkeypatch: pytest.MonkeyPatch) -> None:
+    def count_sections() -> int:
+        return sum(type(thing).__name__ == "ReportSection" for thing in gc.get_objects())
+
+    counts = []
+    resume = gc.enable
+    gc.collect()
+    before = count_sections()
+    monkeypatch.setattr(gc, "enable", lambda: (counts.append(count_sections()), resume()))
+    body = "# Report of the Clerk|## 1. Background|### Pier|It is old.|## 2. Recommendation|That it be let."
+    assert agendaparse.parse_text(body.replace("|", "\n\n")).reports
+    assert counts == [before]
+
+
 class TestAssemble:
     """Documents built in the test, without a reader."""
 

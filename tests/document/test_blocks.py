@@ -1,5 +1,7 @@
 """Lines, blocks, cells and tables; the structure tree."""
 
+from dataclasses import fields
+
 import pytest
 
 from agendaparse.document import Block, Box, Cell, Line, Page, PageLayout, Segment, Table, Tag
@@ -107,3 +109,8 @@ def test_an_excerpt_has_only_its_own_lines() -> None:
 def test_the_full_text_leaves_out_a_bullet() -> None:
     texts = [Block("list_item", "Trees", label=label).full_text for label in ("4.", "•", None)]
     assert texts == ["4. Trees", "Trees", "Trees"]
+
+
+def test_a_cell_without_its_fill_keeps_all_else() -> None:
+    values = {field.name: object() for field in fields(Cell) if field.init} | {"blocks": [Block(text="Pier")]}
+    assert Cell(**values).without_fill() == Cell(**values | {"fill": None})

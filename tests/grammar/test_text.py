@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.text import fold, initials_of, join_lines, normalise
+from agendaparse.grammar.text import ascii_lower_case, fold, initials_of, join_lines, normalise
 
 
 @pytest.mark.parametrize(
@@ -89,3 +89,7 @@ def test_plain_words_survive_any_line_break(words: list[str]) -> None:
 
 def test_initials_leave_out_joining_words():
     assert initials_of(["Friends", "of", "the", "Pier", "and", "Lido"]) == "FPL"
+
+
+def test_lower_case_in_ascii_does_not_join_the_words_around_another_character() -> None:
+    assert ascii_lower_case("Members’ WORK–Plan") == "members? work?plan"

@@ -9,6 +9,9 @@ from agendaparse.extractors.minutes import label as minutes
 from agendaparse.extractors.reports import label as reports
 from agendaparse.pipeline import label_front, paper_items
 from agendaparse.pipeline.classify import evidence
+from agendaparse.pipeline.classify.kinds import resolve_kinds
+from agendaparse.split import Paper
+from tests.extractors.front_sheets import context, paper_of
 
 MINUTES = """# Minutes of the Harbour Committee held on 4 June 2030
 Present: Councillors Ann Ash, Bo Elm and Cy Fir
@@ -24,6 +27,17 @@ A meeting of the Harbour Committee will be held on 2 July 2030 at 7 pm.
 1. Apologies for Absence
 2. Minutes
 3. Moorings
+""".replace("\n", "\n\n")
+REPORT = """# Harbour Plan
+Report of: Town Clerk
+To: Pier Committee
+Date: 4 June 2030
+## 1. Purpose
+To agree a plan for the harbour.
+## 2. Recommendations
+2.1 That the plan be adopted.
+## 3. Financial implications
+There are none.
 """.replace("\n", "\n\n")
 
 
@@ -53,3 +67,35 @@ def test_a_paper_is_labelled_once_for_the_matcher_and_the_records(module, name):
     with mock.patch.object(module, name, wraps=getattr(module, name)) as label:
         pack = agendaparse.parse_text(text)
     assert (pack.reports[0].agenda_item, len(pack.membership), label.call_count) == ("2", 2, 1)
+
+
+def reports_kept_from_evidence(**hints):
+    paper = paper_of(REPORT, "other")
+    paper.kind_probabilities = {"other": 0.6, "report": 0.4}
+    for name, value in hints.items():
+        setattr(paper, name, value)
+    with mock.patch.object(reports, "label_report", wraps=reports.label_report) as label:
+        (resolved,), labelled = resolve_kinds([paper], context(), has_agenda=False)
+    assert (resolved.kind, label.call_count) == ("report", 1)
+    return [report.part.items is resolved.items for report in labelled.reports]
+
+
+def test_a_report_that_was_labelled_to_find_its_kind_is_kept():
+    assert reports_kept_from_evidence() == [True]
+
+
+@pytest.mark.parametrize("hint", [{"bookmarked": True}, {"listed_title": "Harbour Plan"}])
+def test_it_is_not_kept_if_a_title_from_elsewhere_may_change_it(hint):
+    assert reports_kept_from_evidence(**hint) == []
+
+
+def test_it_is_not_kept_if_a_running_head_may_change_it(monkeypatch):
+    monkeypatch.setattr(Paper, "running_heads", ["Pier Committee, 4 June 2030"])
+    assert reports_kept_from_evidence() == []
+
+
+def test_a_pack_without_doubts_is_not_copied_for_its_diagnostics(monkeypatch):
+    monkeypatch.setattr("agendaparse.pipeline.records.checked", lambda pack, *_, **__: pack)
+    with mock.patch("agendaparse.models.pack.pass_on_origins") as pass_on:
+        agendaparse.parse_text(REPORT)
+    assert pass_on.call_count == 1

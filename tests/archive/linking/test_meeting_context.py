@@ -132,3 +132,11 @@ def test_a_report_published_alone_is_found_by_its_meeting(tmp_path: Path) -> Non
         assert len(meeting.tables.reports) == 1
         assert opened.search("cracked", council="Elmbury", since=DAY)[0].committee == small.ELMBURY
         assert opened.sql("select council_from from files where name = 'report.pdf'").fetchall() == [("user",)]
+
+
+def test_a_tie_between_the_addresses_of_officers_is_settled_alike_in_every_process() -> None:
+    places = ["Thorn", "Quay", "Ambry", "Marl", "Wren", "Fen", "Holt", "Dray"]
+    pack = report(" ".join(f"It was sent to {place} Council." for place in places))
+    officers = tuple(m.Contact(name="Ann Clark", email=f"clerk@{place.lower()}.gov.uk") for place in places)
+    with_officers = pack.reports[0].model_copy(update={"contact_officers": officers})
+    assert context_of_pack(pack.model_copy(update={"reports": (with_officers,)})).council == "Ambry Council"

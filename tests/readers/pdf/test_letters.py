@@ -60,6 +60,12 @@ def test_the_letters_of_a_line_are_not_read_one_by_one(monkeypatch):
     ]
 
 
+def test_the_words_of_a_justified_line_are_one_phrase(monkeypatch):
+    monkeypatch.setattr("agendaparse.readers.pdf.scanner.merge", lambda *_: False)
+    stretched = letters("Harbour ") + letters("master", 100 + width("Harbour") + 7)
+    assert shown(stretched) == ["Harbour master"]
+
+
 @ENGINES
 @pytest.mark.parametrize(
     "second",

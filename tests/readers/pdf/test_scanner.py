@@ -217,3 +217,8 @@ def test_the_appearances_of_stretched_words_do_not_pile_up_from_page_to_page(mon
         scanner = PageScanner(document)
         assert [scanner.read(index).runs[0].text for index in range(3)] == ["Cabinet"] * 3
     assert stored == [0, 0, 0]
+
+
+def test_the_same_text_has_another_size_in_a_form_that_is_scaled() -> None:
+    page = page_of(text("Cabinet", 50, 100) + "/X Do", form=text("Cabinet", 50, 200), form_matrix=[2, 0, 0, 2, 0, 0])
+    assert [run.style.size for run in page.runs] == [10, 20]
