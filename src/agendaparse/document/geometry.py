@@ -47,11 +47,13 @@ class Box(NamedTuple):
 
     def overlap_x(self, other: Box) -> float:
         """Horizontal extent shared with another box; negative is the gap between them."""
-        return min(self.x1, other.x1) - max(self.x0, other.x0)
+        (x0, _, x1, _), (left, _, right, _) = self, other
+        return (right if right < x1 else x1) - (left if left > x0 else x0)  # `min` and `max` are slower
 
     def overlap_y(self, other: Box) -> float:
         """Vertical extent shared with another box; negative is the gap between them."""
-        return min(self.bottom, other.bottom) - max(self.top, other.top)
+        (_, top, _, bottom), (_, upper, _, lower) = self, other
+        return (lower if lower < bottom else bottom) - (upper if upper > top else top)
 
     def is_left_of(self, other: Box) -> bool:
         """Whether another box is to the right of it, in the same row."""

@@ -8,6 +8,7 @@ still say which words make a cell, so `printed_columns` corrects those.
 from bisect import bisect
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -36,7 +37,8 @@ class DrawnPage(NamedTuple):
     grids: Sequence[RuledGrid]
 
 
-class _Text(NamedTuple):
+@dataclass(slots=True)
+class _Text:
     """The part of a tagged cell that is on one page."""
 
     cell: TaggedCell

@@ -7,11 +7,13 @@ fill its cell. Such a mark goes to the row and the column that it lines up with.
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
-from functools import lru_cache
+from functools import cached_property, lru_cache
+from operator import attrgetter
 
 from agendaparse.document import Box, Cell, Item, Page, Shape, Table
 from agendaparse.layout.tables.columns import Interval, extents_of
 from agendaparse.layout.tables.edges import MAX_ICON_SIZE, MAX_LINE_THICKNESS, SNAP
+from agendaparse.utils.grouping import group_by
 
 MIN_CHROMA = 18  # of 255, between the channels of a colour that is not grey
 MAX_MARK_WIDTH = 150.0  # anything wider is a band or a chart
@@ -23,12 +25,36 @@ _Marks = dict[float, dict[int, list[Shape]]]
 """Marks by column and row. Column 1.5 is one without text, between columns 1 and 2."""
 
 
+class _Cells:
+    """What each page needs to know of a table. It is worked out once, because a table may have hundreds of pages."""
+
+    def __init__(self, table: Table) -> None:
+        self.table = table
+
+    @cached_property
+    def by_page(self) -> defaultdict[int | None, list[Cell]]:
+        return group_by(self.table.cells, attrgetter("page"))
+
+    @cached_property
+    def blank_columns(self) -> set[int]:
+        """The columns without a text of their own below the first row."""
+        filled = {cell.column for cell in self.table.cells if cell.text and cell.row and cell.colspan == 1}
+        return set(range(self.table.width)) - filled
+
+    @cached_property
+    def are_complete(self) -> bool:
+        """Whether every row has a cell in every column."""
+        table = self.table
+        return sum(cell.rowspan * cell.colspan for cell in table.cells) >= table.width * len(table.rows)
+
+
 def with_marks(table: Table, pages: Iterable[Page]) -> Table:
     """The table with the coloured marks that are drawn among its cells on some pages."""
     marks: _Marks = defaultdict(lambda: defaultdict(list))
+    cells = _Cells(table)
     for page in pages:
         if 0 < len(shapes := [shape for shape in page.shapes if shape.fill and _is_mark(shape)]) <= MAX_MARKS:
-            for column, row, shape in _locate(shapes, table, page):
+            for column, row, shape in _locate(shapes, cells, page):
                 marks[column][row].append(shape)
     for column in sorted(marks, reverse=True):  # a new column moves those on its right
         if column == int(column):
@@ -62,35 +88,28 @@ def is_coloured(rgb: int) -> bool:
     return max(channels) - min(channels) >= MIN_CHROMA
 
 
-def _locate(shapes: Sequence[Shape], table: Table, page: Page) -> list[tuple[float, int, Shape]]:
+def _locate(shapes: Sequence[Shape], cells: _Cells, page: Page) -> list[tuple[float, int, Shape]]:
     """The column and row of each shape that lines up with one of each."""
-    boxes = [(cell, box) for cell in table.cells if cell.page == page.number and (box := cell.box or _text_box(cell))]
-    shapes = _unplaced(shapes, table, [cell for cell, _ in boxes])
+    table = cells.table
+    boxes = [(cell, box) for cell in cells.by_page[page.number] if (box := cell.box or _text_box(cell))]
+    shapes = _unplaced(shapes, [cell for cell, _ in boxes], is_complete=cells.are_complete)
     if not shapes:
         return []
     rows = extents_of((cell.row, box.top, box.bottom) for cell, box in boxes if cell.rowspan == 1)
     columns = extents_of((cell.column, box.x0, box.x1) for cell, box in boxes if cell.colspan == 1)
-    blank = _blank_columns(table)
     found: list[tuple[float, int, Shape]] = []
     if columns:
         for shape in shapes:
-            if (column := _column_of(shape.box, columns, blank)) is not None:
+            if (column := _column_of(shape.box, columns, cells.blank_columns)) is not None:
                 found += [(column, row, shape) for row in _rows_of(shape, rows, table)]
     bands = {row: _fills_behind(table.rows[row], page) for row in {row for _, row, _ in found}}
     return [(column, row, shape) for column, row, shape in found if shape.fill not in bands[row]]
 
 
-def _blank_columns(table: Table) -> set[int]:
-    """The columns without a text of their own below the first row."""
-    filled = {cell.column for cell in table.cells if cell.text and cell.row and cell.colspan == 1}
-    return set(range(table.width)) - filled
-
-
-def _unplaced(shapes: Sequence[Shape], table: Table, cells: Sequence[Cell]) -> list[Shape]:
+def _unplaced(shapes: Sequence[Shape], cells: Sequence[Cell], *, is_complete: bool) -> list[Shape]:
     """The shapes that are not yet the fill or an icon of one of these cells."""
     fills = {cell.fill for cell in cells}
     icons = {id(shape) for cell in cells for shape in cell.drawings}
-    is_complete = sum(cell.rowspan * cell.colspan for cell in table.cells) >= table.width * len(table.rows)
     return [
         shape
         for shape in shapes
