@@ -406,3 +406,17 @@ def test_totals_may_have_a_rule_under_their_header():
 )
 def test_the_rated_rows_of_a_short_text(source, expected):
     assert rated(parse(source)) == expected
+
+
+@pytest.mark.parametrize("header", ["Status¹", "RAG¹", "Rating²"])
+def test_a_footnote_mark_on_the_header_does_not_hide_a_table_of_letters(header):
+    lines = [
+        "Performance",
+        "",
+        f"Measure  Owner  {header}",
+        "Pier repair  Ann  R",
+        "Lido visits  Bo  A",
+        "Rents  Cy  G",
+    ]
+    (table,) = agendaparse.parse_text("\n".join(lines)).rag_tables
+    assert [row.status for row in table.rows] == ["red", "amber", "green"]

@@ -5,7 +5,6 @@ also returns the work plans of `typed_plans`.
 """
 
 import csv
-import re
 from bisect import bisect
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
@@ -48,7 +47,7 @@ MAX_UNRATED_LINES = 6  # between two statuses
 MIN_COLUMNS = 3  # with fewer, a line may be a number and its paragraph, or a label and its value
 MAX_COLUMNS = 20
 
-_CUE = re.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
+_CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
 _MARKS = regex.compile(rf"[RAG{DISCS}](?<!\w\w)[ \t|,;]{{1,20}}[RAG{DISCS}](?!\w)")  # of a dashboard: "R | G"
 _CUE_HINTS = (*RAG_NAMES, "track", "target", "at risk", "status", "rag", "rating", "r/a/g")
 _BARS = "|│"
