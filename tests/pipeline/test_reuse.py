@@ -99,3 +99,8 @@ def test_a_pack_without_doubts_is_not_copied_for_its_diagnostics(monkeypatch):
     with mock.patch("agendaparse.models.pack.pass_on_origins") as pass_on:
         agendaparse.parse_text(REPORT)
     assert pass_on.call_count == 1
+
+
+def test_it_is_not_kept_if_it_is_a_schedule_with_a_report_for_each_case(monkeypatch):
+    monkeypatch.setattr("agendaparse.pipeline.classify.kinds.cases_in", lambda paper: [paper, paper])
+    assert reports_kept_from_evidence() == []

@@ -13,8 +13,9 @@ from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import FRONT_KINDS, SectionKind
 from agendaparse.pipeline.classify.enclosures import is_from_other_meeting
 from agendaparse.pipeline.classify.evidence import ENCLOSURE_KINDS, KindEvidence, is_uncertain
-from agendaparse.pipeline.label import LabelledReport, label_reports
+from agendaparse.pipeline.label import LabelledReport
 from agendaparse.split import Paper
+from agendaparse.split.cases import cases_in
 from agendaparse.split.pages.first_pages import (
     is_appendix,
 )
@@ -79,19 +80,16 @@ def resolve_kinds(
             paper = paper.as_kind(kind, "such a paper counts as that when it is published alone")
         if paper.kind == "minutes" and evidence.needs_minutes_structure and evidence.minutes is not None:
             labelled.minutes.append((evidence.paper, evidence.minutes))
-        elif paper.kind == "report":
-            labelled.reports.extend(_reusable_reports(paper, evidence, ctx))
+        elif paper.kind == "report" and (structure := evidence.new_report) and _is_labelled_alone(paper):
+            labelled.reports.append(LabelledReport(evidence.paper, evidence.paper, structure, ()))
         return replace(paper, kind_choice=evidence.choice if is_uncertain(proposed) else None)
 
     return revise_papers(papers, resolve), labelled
 
 
-def _reusable_reports(paper: Paper, evidence: KindEvidence, ctx: Context) -> list[LabelledReport]:
-    """The reports in a paper, if its evidence has labelled it. That uses no title or running head from elsewhere."""
-    structure = evidence.new_report
-    if structure is None or paper.bookmarked or paper.running_heads or paper.listed_title:
-        return []
-    return label_reports([paper], [LabelledReport(evidence.paper, evidence.paper, structure, ())], ctx.fresh())
+def _is_labelled_alone(paper: Paper) -> bool:
+    """Whether a report is labelled as its evidence was: whole, and without a title or running head from elsewhere."""
+    return not (paper.bookmarked or paper.running_heads or paper.listed_title) and len(cases_in(paper)) == 1
 
 
 def _confirmed(paper: Paper, evidence: KindEvidence, ctx: Context) -> Paper:
