@@ -209,7 +209,7 @@ def test_text_is_compared_only_with_paint_that_changes_the_page(content, expecte
     colours = []
     monkeypatch.setattr(
         "agendaparse.readers.pdf.scanner.find_suspects",
-        lambda runs, before, paints, page: colours.extend(paint.colour for paint in paints) or [],
+        lambda runs, before, paints, *_: colours.extend(paint.colour for paint in paints) or [],
     )
     page_of(content)
     assert colours == expected

@@ -60,12 +60,6 @@ def test_the_letters_of_a_line_are_not_read_one_by_one(monkeypatch):
     ]
 
 
-def test_the_words_of_a_justified_line_are_one_phrase(monkeypatch):
-    monkeypatch.setattr("agendaparse.readers.pdf.scanner.merge", lambda *_: False)
-    stretched = letters("Harbour ") + letters("master", 100 + width("Harbour") + 7)
-    assert shown(stretched) == ["Harbour master"]
-
-
 @ENGINES
 @pytest.mark.parametrize(
     "second",
@@ -185,3 +179,34 @@ def test_hidden_letters_that_right_to_left_order_puts_inside_a_run_are_left_out(
     (page,) = read(file.getvalue(), ocr=False).pages
     letters_shown = set("".join(run.text for run in page.runs if not run.hidden))
     assert letters_shown - set("the name") == set(map(chr, range(0x05D0, 0x05D6)))
+
+
+@pytest.mark.parametrize("narrow", ["I", "l", "t"])
+@pytest.mark.parametrize("colour", ["0 g", "1 g"], ids=["black", "white"])
+def test_one_narrow_letter_under_a_bar_is_left_out(narrow, colour):
+    bar = f"{colour} {100 + width('Flat ') - 0.5} 697 {width(narrow) + 1} 13 re f"
+    assert shown(letters(f"Flat {narrow} Pier") + bar) == ["Flat", "Pier"]
+
+
+def test_one_narrow_letter_inside_a_word_is_left_out_too():
+    bar = f"0 g {100 + width('Flat ')} 697 {width('I')} 13 re f"
+    assert "I" not in "".join(shown(letters("Flat IPier") + bar))
+
+
+def test_one_narrow_white_letter_beyond_a_dark_panel_is_left_out():
+    panel = f"0 g 90 690 {10 + width('Flat ')} 25 re f 1 g "
+    assert shown(panel + letters("Flat I")) == ["Flat"]
+
+
+def test_letters_stay_if_a_later_fill_only_touches_the_last_one():
+    fill = f"0.8 g {100 + width('Harbour dues') - 1.5} 690 40 25 re f"
+    assert shown(letters("Harbour dues") + fill) == ["Harbour dues"]
+
+
+def test_letters_that_a_form_draws_again_beside_themselves_are_bold():
+    runs = page_of(letters("Amber") + "/X Do", form=letters("Amber", 100.3)).runs
+    assert [(run.text, run.style.bold) for run in runs] == [("Amber", True)]
+
+
+def test_white_letters_that_a_form_draws_again_in_black_are_read():
+    assert shown(f"1 g {letters('Smith')} 0 g /X Do", form=letters("Smith")) == ["Smith"]

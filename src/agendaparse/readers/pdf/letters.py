@@ -10,7 +10,7 @@ from functools import lru_cache
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.appearance import Appearances, settings_of
 from agendaparse.readers.pdf.bindings import Pointer
-from agendaparse.readers.pdf.geometry import MAX_GAP_WITH_SPACE
+from agendaparse.readers.pdf.geometry import MAX_GAP
 from agendaparse.readers.pdf.matrix import Matrix
 from agendaparse.readers.pdf.spacing import MIN_SPACE
 from agendaparse.readers.pdf.textpage import TextObject, TextPage
@@ -38,14 +38,13 @@ def group_letters(
         state = _state_of(text)
         left, _, right, _ = characters.advance_box(start) or (0.0, 0.0, 0.0, 0.0)
         gap = left - last_right
-        # A gap must be certainly a word space, or certainly inside a word. `spacing` decides about all others.
         if state != last_state:
             em = appearances.of(text, container)[0].em
             continues = False
         elif start != end or not em:
             continues = False
-        elif chars[start - 1] == " ":
-            continues = MIN_SPACE <= gap / em <= MAX_GAP_WITH_SPACE and characters.has_written_space(start - 1, start)
+        elif chars[start - 1] == " ":  # a gap that is not certainly a space, or inside a word, is left to `spacing`
+            continues = MIN_SPACE <= gap / em <= MAX_GAP and characters.has_written_space(start - 1, start)
         else:
             continues = -MIN_SPACE < gap / em < MAX_LETTER_GAP and start not in after_space
         if position and not continues:

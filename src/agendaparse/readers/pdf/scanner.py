@@ -168,8 +168,10 @@ class PageScanner:
             if kind == c.FPDF_PAGEOBJ_TEXT:
                 page.text.add(handles, container, form)
             else:
+                page.text.flush()
                 for handle in handles:
                     self._read_graphic(page, handle, kind, container, form)
+        page.text.flush()
         if next(objects, None):
             page.result.problem = f"The page has more than {limits.MAX_PAGE_OBJECTS:,} objects; the rest was not read."
 
@@ -231,7 +233,8 @@ def _without_invisible(page: OpenPage, forms: c.FPDF_FORMHANDLE | None) -> list[
     paints_before, paints = show_outlined_copies(
         parts, page.text.paints_before, page.paints, page.characters, page.result
     )
-    found = find_suspects([run for run, _, _ in parts], paints_before, paints, page.result)
+    phrases = {at for at, (_, spacing) in enumerate(texts) if spacing == "joined"}
+    found = find_suspects([run for run, _, _ in parts], paints_before, paints, page.result, phrases)
     if not (suspects := [(suspect, parts[suspect.position]) for suspect in found]):
         return texts
     from agendaparse.readers.pdf.visibility import split_by_visibility  # slow to import: it loads Pillow

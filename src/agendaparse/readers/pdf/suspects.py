@@ -1,7 +1,7 @@
 """Find the text that may be invisible, from what is painted at its place. Most pages have none."""
 
 from bisect import bisect_left
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import Literal, NamedTuple
 
 from agendaparse.document import Box, Page, Run
@@ -12,6 +12,7 @@ from agendaparse.utils.grouping import group_pairs
 SIDEWAYS = (90, 270)
 MIDDLE_EMS = 0.18  # on either side of the middle of a line: the band in which its letters are told apart
 MIN_CROSSING_EMS = 0.5  # paint that overlaps a line by less hides no word
+MIN_PHRASE_CROSSING_EMS = 0.11  # half of an "l", because a letter that is drawn on its own counts as a word
 MAX_BAR_PICTURE_PT = 40.0  # a taller picture under dark text is a background, and not a bar
 MAX_SCRIBBLES = 500  # a page with more is a map or a plan, whose lines run through its labels
 FIGURE_PUNCTUATION = frozenset(".,()%£-")
@@ -61,7 +62,7 @@ class Suspect(NamedTuple):
 
 
 def find_suspects(
-    runs: Sequence[Run], paints_before: Sequence[int], paints: Sequence[Paint], page: Page
+    runs: Sequence[Run], paints_before: Sequence[int], paints: Sequence[Paint], page: Page, phrases: Container[int] = ()
 ) -> list[Suspect]:
     """The runs that have paint over them, or may have the colour of what is under them.
 
@@ -70,8 +71,9 @@ def find_suspects(
         paints_before: For each run, how many of the `paints` were drawn before it.
         paints: The rest of the page, in drawing order.
         page: The page with its images.
+        phrases: The indices of the runs whose letters were drawn one by one.
     """
-    suspects = list(_suspects(runs, paints_before, paints, page))
+    suspects = list(_suspects(runs, paints_before, paints, page, phrases))
     texts = [runs[suspect.position] for suspect in suspects]
     if not any(is_letter(character) for run in texts for character in run.text):
         return []
@@ -82,12 +84,12 @@ def find_suspects(
 
 
 def _suspects(
-    runs: Sequence[Run], paints_before: Sequence[int], paints: Sequence[Paint], page: Page
+    runs: Sequence[Run], paints_before: Sequence[int], paints: Sequence[Paint], page: Page, phrases: Container[int]
 ) -> Iterator[Suspect]:
     """Ask the three rules below about each run that has paint at its place, or is not black."""
     is_map = sum([paint.kind == "scribble" for paint in paints]) > MAX_SCRIBBLES
     boxes = [(at, paint.box) for at, paint in enumerate(paints) if not (is_map and paint.kind == "scribble")]
-    crossing = group_pairs(_crossings(runs, boxes))
+    crossing = group_pairs(_crossings(runs, boxes, phrases))
     is_scan = bool(crossing) and (page.mostly_images or 2 * sum([run.hidden for run in runs]) > len(runs))
     for index in sorted({index for index, run in enumerate(runs) if run.style.colour}.union(crossing)):
         run = runs[index]
@@ -98,7 +100,7 @@ def _suspects(
                 yield _word_of_scan(index, under, over, page)
         elif over:
             yield _painted_over(index, run, under, over, page, is_scan=is_scan)
-        elif _may_blend(run, reversed(under)) and (any(map(is_letter, run.text)) or _is_in_figure(run)):
+        elif _may_blend(run, reversed(under), _min_crossing(run, index in phrases)) and _may_be_read(run):
             yield _in_colour_of_background(index, run, under)
 
 
@@ -146,6 +148,10 @@ def is_letter(character: str) -> bool:
     return character.isalnum() or character == "\ufffd"
 
 
+def _may_be_read(run: Run) -> bool:
+    return any(map(is_letter, run.text)) or _is_in_figure(run)
+
+
 def _is_in_figure(run: Run) -> bool:
     """Whether a run is only the punctuation of a number. A spreadsheet that hides "0.00" may print its point apart."""
     return run.text.strip() in FIGURE_PUNCTUATION
@@ -172,7 +178,9 @@ def length_along(run: Run, box: Box) -> float:
     return box.height if run.rotation in SIDEWAYS else box.width
 
 
-def _crossings(runs: Sequence[Run], paints: Sequence[tuple[int, Box]]) -> Iterator[tuple[int, int]]:
+def _crossings(
+    runs: Sequence[Run], paints: Sequence[tuple[int, Box]], phrases: Container[int] = ()
+) -> Iterator[tuple[int, int]]:
     """The index of a run and of a paint, for each paint that is on the middle of a run."""
     if not paints:
         return
@@ -186,7 +194,7 @@ def _crossings(runs: Sequence[Run], paints: Sequence[tuple[int, Box]]) -> Iterat
         if (comparisons := comparisons + len(near)) > MAX_COMPARISONS:
             return
         for index in near:
-            if boxes[index].x0 < x1 and boxes[index].x1 > x0 and _reaches_into(paint, runs[index]):
+            if boxes[index].x0 < x1 and boxes[index].x1 > x0 and _reaches_into(paint, runs[index], index in phrases):
                 yield index, at
 
 
@@ -202,9 +210,14 @@ class _Lines:
         return self._indices[bisect_left(self._middles, low) : bisect_left(self._middles, high)]
 
 
-def _reaches_into(paint: Box, run: Run) -> bool:
+def _min_crossing(run: Run, is_phrase: bool) -> float:
+    """The shortest length of a run in which a word can be hidden."""
+    return (MIN_PHRASE_CROSSING_EMS if is_phrase else MIN_CROSSING_EMS) * run.style.size
+
+
+def _reaches_into(paint: Box, run: Run, is_phrase: bool) -> bool:
     """Whether paint overlaps enough of the length of a run to hide a letter."""
-    return _overlap_along(run, paint) >= min(MIN_CROSSING_EMS * run.style.size, length_along(run, run.box) / 2)
+    return _overlap_along(run, paint) >= min(_min_crossing(run, is_phrase), length_along(run, run.box) / 2)
 
 
 def _overlap_along(run: Run, box: Box) -> float:
@@ -216,7 +229,7 @@ def _is_picture_of_page(paint: Paint, page: Page) -> bool:
     return paint.kind == "picture" and paint.box.width * paint.box.height > MIN_IMAGE_SHARE * page.width * page.height
 
 
-def _may_blend(run: Run, under: Iterable[Paint]) -> bool:
+def _may_blend(run: Run, under: Iterable[Paint], min_crossing: float) -> bool:
     """Whether any of a run may have the colour of what is `under` it, from the top down."""
     colour = run.style.colour
     for paint in under:
@@ -226,12 +239,12 @@ def _may_blend(run: Run, under: Iterable[Paint]) -> bool:
             return colour == WHITE or paint.box.height <= MAX_BAR_PICTURE_PT
         if is_same_colour(colour, paint.colour):
             return not names_its_fill(run.text, paint.colour)
-        if paint.kind == "area" and _is_behind_all_of(paint.box, run):
+        if paint.kind == "area" and _is_behind_all_of(paint.box, run, min_crossing):
             return False
     return is_same_colour(colour, WHITE)
 
 
-def _is_behind_all_of(area: Box, run: Run) -> bool:
+def _is_behind_all_of(area: Box, run: Run, min_crossing: float) -> bool:
     """Whether too little of a run's length is beyond an area to hold a word."""
     beyond = length_along(run, run.box) - _overlap_along(run, area)
-    return area.contains(run.box.mid_x, run.box.mid_y) and beyond < MIN_CROSSING_EMS * run.style.size
+    return area.contains(run.box.mid_x, run.box.mid_y) and beyond < min_crossing

@@ -36,6 +36,7 @@ DrawnText = tuple[Part, Spacing]
 class TextReader:
     """Reads the text objects of one page, in drawing order.
 
+    Single letters wait to be read as phrases, so call `flush` before adding to the `paints`, and at the end.
     `container` is the matrix of the page or form that holds an object, and `form` the outermost form XObject.
 
     Attributes:
@@ -63,18 +64,16 @@ class TextReader:
         self._appearances = appearances
         self._recent: deque[tuple[int, Point, list[Part]]] = deque(maxlen=COPIES)
         self._is_after_space = False
+        self._letters: list[TextObject] = []
+        self._place_of_letters: tuple[Matrix, int | None] = to_page, None
 
     def add(self, handles: Iterable[int], container: Matrix, form: int | None) -> None:
-        """Read some text objects that are shown, between which nothing else is drawn."""
+        """Read some consecutive text objects that are shown."""
         texts = self._characters.texts
-        letters: list[TextObject] = []  # which wait to be read as phrases
         for handle in handles:
             text = texts.get(handle)
             if text is None:  # PDFium lists no characters for a copy of a word, or for a space on its own
                 if self._objects.has_ink(handle):
-                    self._add_letters(letters[:-COPIES], container, form)
-                    self._read_apart(letters[-COPIES:], container, form)  # each has a copy, so they cannot be one run
-                    letters = []
                     self._note_copy(handle, container)
                 self._is_after_space = True
                 continue
@@ -85,13 +84,13 @@ class TextReader:
                 self._characters.after_space.add(start)
                 self._is_after_space = False
             if is_letter_object(raw):
-                letters.append(text)
-                continue
-            if letters:
-                self._add_letters(letters, container, form)
-                letters = []
-            self._read_object(text, container, form)
-        self._add_letters(letters, container, form)
+                if container is not self._place_of_letters[0]:
+                    self.flush()
+                    self._place_of_letters = container, form
+                self._letters.append(text)
+            else:
+                self.flush()
+                self._read_object(text, container, form)
 
     def add_hidden(self, handle: int, container: Matrix, form: int | None) -> None:
         """Read a text object on a hidden layer."""
@@ -101,8 +100,12 @@ class TextReader:
             appearance, origin = self._appearances.of(drawn, container)
             self._page.invisible.append(self._run(drawn, text, appearance, origin, container, form))
 
-    def _add_letters(self, letters: Sequence[TextObject], container: Matrix, form: int | None) -> None:
-        """Read consecutive letters, with one run for each phrase."""
+    def flush(self) -> None:
+        """Read the letters that are waiting, with one run for each phrase."""
+        if not self._letters:
+            return
+        letters, self._letters = self._letters, []
+        container, form = self._place_of_letters
         if len(letters) < MIN_PHRASE_LETTERS:
             self._read_apart(letters, container, form)
             return
@@ -183,6 +186,11 @@ class TextReader:
 
     def _note_copy(self, copy: int, container: Matrix) -> None:
         """Note the recent text that is drawn again at about its place. A copy just beside it makes it bold."""
+        originals = self._letters[-COPIES:]  # each has a copy of its own, so they cannot be one run
+        del self._letters[-COPIES:]
+        self.flush()
+        self._read_apart(originals, *self._place_of_letters)
+
         *_, x, y = self._objects.matrix(pointer(copy), container)
         for original, (original_x, original_y), parts in self._recent:
             right, down = x - original_x, y - original_y

@@ -144,7 +144,7 @@ class TextPage:
 
     @cached_property
     def texts(self) -> dict[int, TextObject]:
-        """The text objects that have characters, by address. Each also ends with a space that comes after it."""
+        """The text objects that have characters, by address. Each has the space after it, if there is one."""
         chars = self.chars
         owners = list(map(bindings.character_owner, repeat(self.address), range(len(chars)), strict=False))
         changes = compress(range(1, len(owners)), map(ne, owners, owners[1:], strict=False))

@@ -70,7 +70,8 @@ def split_by_visibility(
         if has_stand_ins:
             seen &= Mask.of_strokes(shown, scan.is_sideways, SAME_COLOUR)
         for suspect, part in group:
-            if not _has_blank(part[0], seen, raster.scale):  # which saves looking at each letter
+            # This saves looking at each letter. In a phrase, one narrow letter is a word and leaves too short a blank.
+            if not (characters.is_in_phrase(part[2]) or _has_blank(part[0], seen, raster.scale)):
                 continue
             boxes = dict(_character_boxes(part, characters, to_page))
             unseen = _unseen_characters(suspect, part, boxes, seen, scan)
