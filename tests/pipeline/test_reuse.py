@@ -94,7 +94,7 @@ def test_it_is_not_kept_if_a_running_head_may_change_it(monkeypatch):
     assert reports_kept_from_evidence() == []
 
 
-def test_a_pack_without_doubts_is_not_copied_for_its_diagnostics(monkeypatch):
+def test_a_pack_without_warnings_is_not_copied_for_its_diagnostics(monkeypatch):
     monkeypatch.setattr("agendaparse.pipeline.records.checked", lambda pack, *_, **__: pack)
     with mock.patch("agendaparse.models.pack.pass_on_origins") as pass_on:
         agendaparse.parse_text(REPORT)

@@ -42,8 +42,8 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     records = build_pack(pack.layout.source, labelled, pack.parts, (*pack.notes, *pack.diagnostics), ctx)
     checking = ctx.fresh()
     uncertain = checking.guarded(check_readings, records, labelled, checking) or ()
-    if doubts := (*checking.diagnostics, *uncertain):  # a copy gives every record its origin again, which is slow
-        records = records.model_copy(update={"diagnostics": (*records.diagnostics, *doubts)})
+    if warnings := (*checking.diagnostics, *uncertain):  # a copy gives every record its origin again, so avoid it
+        records = records.model_copy(update={"diagnostics": (*records.diagnostics, *warnings)})
     return Stages(pack.layout, labelled, records)
 
 

@@ -321,7 +321,8 @@ def lists_implications(table: Table) -> bool:
 
 def _has_figures(row: Sequence[Cell]) -> bool:
     figures = (cell for cell in row if FIGURE.fullmatch(cell.text))
-    return row[-1].text.isdecimal() or any(islice(figures, 1, None))
+    first_two = list(islice(figures, 2))
+    return len(first_two) == 2 or row[-1].text.isdecimal()
 
 
 def _is_short_topic(text: str) -> bool:
