@@ -41,6 +41,7 @@ def table() -> m.Table:
         rows=(("Library", "12.5"), ("Band", "3.0")),
         notes="Figures are rounded.",
         colours=((None, "green"), (None, None)),
+        from_picture=True,
         where=HERE,
     )
 
@@ -240,6 +241,7 @@ def rag_table() -> m.RagTable:
         columns=("Ref", "Action", "Status"),
         rows=(row("P 1", "green"), row("P 2", None), row("P 3", "green")),
         summary={"green": 2, "missing": 1},
+        from_picture=True,
         where=OVER,
     )
 

@@ -9,6 +9,7 @@ from agendaparse.display.view import ColouredCell, DisplayPart, DisplayTable, Li
 from agendaparse.display.wording import (
     attendee,
     cited,
+    cited_table,
     declarer,
     interest_details,
     joined,
@@ -103,7 +104,7 @@ def printed_table(table: Table) -> DisplayPart:
     rows = [[ColouredCell(colour, text) if colour else text for text, colour in row] for row in cells_of(table)]
     heading = table.columns + ("",) * (max(map(len, rows), default=0) - len(table.columns)) if table.columns else ()
     notes = DisplayTable((), [[table.notes]] if table.notes else [])
-    return DisplayPart(titled("Table", table.title), (DisplayTable(heading, rows), notes), note=cited(table.where))
+    return DisplayPart(titled("Table", table.title), (DisplayTable(heading, rows), notes), note=cited_table(table))
 
 
 def coloured_tables(tables: Iterable[Table]) -> list[DisplayPart]:

@@ -12,6 +12,8 @@ from agendaparse.models import (
     Declaration,
     Diagnostic,
     Meeting,
+    RagTable,
+    Table,
     Where,
 )
 from agendaparse.models.citation import Citation, describe_pages
@@ -172,6 +174,11 @@ def cited(where: Iterable[Where]) -> str:
     """The first cited page or line, as `page_name` gives it."""
     place = next((place for place in where if place.page or place.lines), None)
     return "" if place is None else page_name(place.page, place.label, place.lines[0] if place.lines else None)
+
+
+def cited_table(table: Table | RagTable) -> str:
+    """The first page of a table, and whether its figures depend on OCR."""
+    return joined((cited(table.where), "read from a picture" if table.from_picture else None))
 
 
 def cited_range(where: Iterable[Where]) -> str:

@@ -323,6 +323,11 @@ class Cell:
         """Whether all its text is bold."""
         return bool(self.blocks) and all(b.bold for b in self.blocks)
 
+    @property
+    def from_picture(self) -> bool:
+        """Whether OCR read any of its text in a pasted picture."""
+        return any(run.from_picture for block in self.blocks for line in block.lines for run in line.segments[0].runs)
+
 
 Given = Literal["start", "continuation"]
 

@@ -61,6 +61,7 @@ class Run:
         starts_column: Whether it is known to start a column, however narrow the gap before it.
         source_lines: The lines of a text file that it was read from.
         typed_spaces: How many spaces were typed before it to reach a column, if the PDF reader counted them.
+        from_picture: Whether OCR read it in a pasted picture.
     """
 
     text: str
@@ -79,6 +80,7 @@ class Run:
     starts_column: bool = False
     source_lines: tuple[SourceLine, ...] = ()
     typed_spaces: int = 0
+    from_picture: bool = False
 
 
 @dataclass(slots=True)

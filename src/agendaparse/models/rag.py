@@ -167,6 +167,7 @@ class RagTable(MarkdownMixin, Record, WithParent, WithRecordTuples):
     summary: CountMap | None = Field(
         default=None, description="The total printed above it for each status or direction; null without any."
     )
+    from_picture: bool = Field(default=False, description="True if OCR read it from a pasted picture.")
     in_exempt_section: bool = Field(default=False, description="True if its section is exempt.")
     where: Evidence = ()
 

@@ -28,6 +28,7 @@ class Table(MarkdownMixin, Record):
         default=(),
         description="For each cell of `rows`, the colour of its fill or mark ('red'), or null. Empty if none has one.",
     )
+    from_picture: bool = Field(default=False, description="True if OCR read it from a pasted picture.")
     exempt: bool = Field(default=False, description="True in an exempt section or in private business.")
     where: Evidence = ()
 

@@ -200,6 +200,7 @@ class RowNode:
                     text=text, number=amount and amount.number, unit=amount and amount.unit,
                     pounds=amount and amount.pounds, is_total=total, is_payment=payment, row_text=row_text,
                     record_table=self.table, record=self.record, colour=colours.get(column),
+                    from_picture=table.from_picture,
                 )  # fmt: skip
 
 

@@ -92,6 +92,8 @@ def rag_table_blocks(table: RagTable) -> Iterator[str]:
         columns.append("Ratings")
         rows = [[*cells, _ratings(row)] for row, cells in zip(table.rows, rows, strict=True)]
     yield md.grid(columns, rows)
+    if table.from_picture:
+        yield md.FROM_PICTURE
 
 
 def _status(row: RagRow) -> str:

@@ -8,6 +8,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import Table
 
 MAX_HEADING_DEPTH = 6
+FROM_PICTURE = "*Read from a picture.*"
 
 _SPECIAL = regex.compile(r"([\\`*_\[\]<>~|$]|&(?=#?\w+;))")
 _ADDRESS = regex.compile(r"\b((?:https?://|www\.)\w\S*+)")
@@ -92,6 +93,8 @@ def table(printed: Table) -> Iterator[str]:
     yield grid(printed.columns, [[cell.text for cell in row] for row in cells_of(printed)])
     if printed.notes:
         yield f"*{inline(printed.notes)}*"
+    if printed.from_picture:
+        yield FROM_PICTURE
 
 
 def fields(pairs: Iterable[tuple[str, str | None]]) -> str:

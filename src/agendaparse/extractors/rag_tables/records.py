@@ -28,5 +28,6 @@ def _build_table(table: LabelledRagTable, ctx: Context) -> RagTable:
         summary=table.summary,
         columns=tuple(filter(None, found.structure.header.columns)),
         rows=read_rows(found.structure, ctx),
+        from_picture=found.from_picture,
         where=ctx.where([heading, *found.parts] if heading else found.parts),
     )

@@ -74,6 +74,11 @@ class FoundRagTable:
         """Whether another library read it. The tables around it may then be from anywhere."""
         return any(isinstance(part, Table) and part.given for part in self.parts)
 
+    @property
+    def from_picture(self) -> bool:
+        """Whether OCR read any of its cells in a pasted picture."""
+        return any(cell.from_picture for part in self.parts if isinstance(part, Table) for cell in part.cells)
+
     def title(self, paper: Paper) -> tuple[str | None, Block | None]:
         """Its title, and the heading that it comes from if that is outside the table.
 

@@ -146,7 +146,7 @@ def _paste(picture: Page, page: Page, left: float, top: float) -> None:
 
     for run in picture.runs:
         baseline = run.baseline + (left if run.rotation in (90, 270) else top)
-        page.runs.append(replace(run, box=moved(run.box), baseline=baseline))
+        page.runs.append(replace(run, box=moved(run.box), baseline=baseline, from_picture=True))
     for shape in picture.shapes:
         points = tuple((x + left, y + top) for x, y in shape.points)
         page.shapes.append(replace(shape, box=moved(shape.box), points=points))

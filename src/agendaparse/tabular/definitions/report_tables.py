@@ -177,6 +177,7 @@ REPORT_TABLES: Final = (
             ("is_payment", BOOLEAN, "True for the amount paid (with VAT, if printed) in a row of a list of payments."),
             ("row_text", TEXT, "All cells of its row, so that an amount can be found by its payee."),
             ("colour", TEXT, "Colour of its fill or of a mark in it, such as `red`, `amber` or `green`."),
+            ("from_picture", BOOLEAN, "True when OCR read its table from a pasted picture."),
             ("record_table", TEXT, "Table of the record it is in: `minutes`, `reports` or `sections`."),
             ("record", TEXT, "`id` of that record."),
             ITEM_ID,
