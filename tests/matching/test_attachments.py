@@ -20,8 +20,8 @@ def paper(title, asks=None, *, to=None, kind="report", **fields):
     return PlacedReport(Report(title=title, recommendations=recommendations, **fields), Section(kind=kind))
 
 
-def application(site):
-    return paper("Planning application", "That it be granted.", applications=[{"site": site}])
+def application(site, **fields):
+    return paper("Planning application", "That it be granted.", applications=[{"site": site}], **fields)
 
 
 CASES = {  # the papers of an item, and the indexes of its reports
@@ -49,6 +49,10 @@ CASES = {  # the papers of an item, and the indexes of its reports
     "two reports": ([paper("Pier", MEND), paper("Quay", MEND)], [0, 1]),
     "a covered paper": ([paper("Cover", MEND, to="Cabinet"), paper("Pier", MEND)], [0]),
     "applications": ([application("1 Ash Road"), application("2 Elm Road")], [0, 1]),
+    "an application without the title block of the first": (
+        [application("1 Ash Road", date=TODAY, author="Planning Officer"), application("2 Elm Road")],
+        [0, 1],
+    ),
 }
 
 

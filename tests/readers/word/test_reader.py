@@ -70,6 +70,16 @@ def test_a_style_supplies_heading_level_and_numbering() -> None:
     ]  # fmt: skip
 
 
+def test_a_paragraph_keeps_its_own_level_in_the_list_of_its_style() -> None:
+    styles = f"""{STYLES}<w:style w:type="paragraph" w:styleId="Clause"><w:name w:val="Clause"/>
+    <w:pPr><w:numPr><w:ilvl w:val="0"/><w:numId w:val="1"/></w:numPr></w:pPr></w:style>"""
+    clause = '<w:pStyle w:val="Clause"/>'
+    sub_clause = f'{clause}<w:numPr><w:ilvl w:val="1"/></w:numPr>'
+    body = p("Mend the pier", clause) + p("by June", sub_clause) + p("Let the huts", clause)
+    found = blocks(docx(body, {"numbering": LISTS, "styles": styles}))
+    assert [block.label for block in found] == ["1.", "(a)", "2."]
+
+
 def test_tracked_deletions_are_kept_as_struck_text() -> None:
     changed = (
         "<w:r><w:t xml:space='preserve'>That the grant be </w:t></w:r>"
