@@ -64,12 +64,17 @@ def fold(text: str) -> str:
 OFFICES = {"cllr", "cllrs", "councillor", "councillors", "alderman"}
 
 
-def person(value) -> tuple[str, set[str]]:
+def person(value) -> tuple[str, frozenset[str]]:
     """Folded name of a person without office, honorific and post-nominals, and the honorifics."""
     name = value.get("name") if isinstance(value, dict) else value
-    name = TAIL.sub("", name.strip()) if isinstance(name, str) else ""
+    return _name_and_titles(name if isinstance(name, str) else "")
+
+
+@cache  # aligning two lists compares each name of one with each of the other
+def _name_and_titles(printed: str) -> tuple[str, frozenset[str]]:
+    name = TAIL.sub("", printed.strip())
     prefix = PREFIX.match(name)
-    titles = set(fold(prefix.group()).split()) - OFFICES if prefix else set()
+    titles = frozenset(fold(prefix.group()).split()) - OFFICES if prefix else frozenset()
     return fold(PREFIX.sub("", name)) or fold(name), titles  # a surname may be an honorific
 
 
