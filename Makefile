@@ -25,8 +25,8 @@ define install
 	&& $(UV_INSTALL) --reinstall-package agendaparse --editable '$(1)'; } || $(PIP_INSTALL) --editable '$(1)'
 endef
 
-.PHONY: check demo docs test test-more test-model test-timing test-windows lint types tests constraints wheel lowest
-.PHONY: help precommit test-cases test-reference accuracy archives compare floors train schema bench tables
+.PHONY: check demo docs test test-nearest test-release test-model test-timing test-windows lint types imports
+.PHONY: help precommit accuracy archives compare floors train schema bench tables constraints wheel lowest
 
 ##@ Start
 
@@ -39,32 +39,36 @@ test: $(VENV)/installed-test ## the short tests, which check an installation
 	$(PYTEST) -p no:hypothesispytest $(ARGS)
 	@echo "This sample of the tests checks the installation. To check a change, run 'make precommit'."
 
-tests: test
-
 help: ## list these targets
 	@awk -F ':.* ## ' '/^##@ / { print "\n" substr($$0, 5) } /^[a-z-]+:.* ## / { printf "  %-16s%s\n", $$1, $$2 }' Makefile
 
 ##@ Check a change
 
-precommit: check test-cases ## check and test-cases; run it before a commit
+# mypy uses one core, so the tests run beside it. With BASE, the changes are those since that commit.
+precommit: $(VENV)/installed-check ## check, and the tests of privacy, house styles and the changed files
+	$(MAKE) --no-print-directory --jobs=2 check test-nearest
 
-check: lint types ## lint, types and the direction of imports
-	$(BIN)/pytest --quiet tests/project/test_architecture.py
+check: lint types imports ## lint, types and the direction of imports
 
-lint: $(VENV)/installed-check ## run ruff
+lint: $(VENV)/installed-check
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 
-types: $(VENV)/installed-check ## run mypy
+types: $(VENV)/installed-check
 	$(BIN)/mypy
 
-test-cases: $(VENV)/installed-test ## every case of every test that is not slow
-	$(PYTEST) -p no:hypothesispytest --all-cases $(ARGS)
+imports: $(VENV)/installed-check
+	$(BIN)/pytest --quiet -p no:hypothesispytest tests/project/test_architecture.py
 
-# The slow tests. tests/support/markers.py explains which they are.
+test-nearest: $(VENV)/installed-check
+	@files=$$($(BIN)/python -m tools.nearest_tests $(BASE)) \
+		&& $(PYTEST) --quiet -p no:hypothesispytest --all-cases $$files $(ARGS)
+
+# tests/support/markers.py explains which of these `.ci/run` leaves out.
 # `ARGS=--explore` gives the property tests new random examples.
-test-more: $(VENV)/installed-dev ## the slow tests
-	$(PYTEST) -m "(extended or $(NEEDS_MORE)) and not timing" $(ARGS)
+test-release: $(VENV)/installed-dev ## every test, except for those that measure time
+	$(BIN)/python -m tests.support.extras
+	$(PYTEST) -m "not timing" $(ARGS)
 
 ##@ Measure
 
@@ -92,11 +96,6 @@ tables: $(VENV)/installed-check ## compare our tables with pdfplumber's and came
 	$(BIN)/python -m tools.benchmark.tables --record
 
 ##@ Test elsewhere
-
-# The main facts of Sevenoaks' pack of 10 December 2019, which is not in the repository.
-test-reference: $(VENV)/installed-test ## the main facts of the reference pack (PACK=pack.md)
-	$(if $(PACK),,$(error Name the text of the pack: make test-reference PACK=path/to/pack.md))
-	$(BIN)/pytest --verbose --tb=short tests/api/test_reference_pack.py --reference-pack="$(PACK)"
 
 # The tests that measure time, which other work on the machine can distort.
 test-timing: $(VENV)/installed-check ## the tests that measure time, for an idle machine
@@ -168,6 +167,9 @@ $(VENV)/installed: $(BUILT_FROM) constraints.txt | $(VENV)/bin/python
 	@touch $@
 
 # An extra of pyproject.toml, with pinned versions: installed-test, installed-check, installed-dev or installed-docs.
+# An extra that another includes is not installed again.
+INCLUDED_IN_check = test
+INCLUDED_IN_dev = check docs test
 $(VENV)/installed-%: $(BUILT_FROM) constraints.txt | $(VENV)/bin/python
 	$(call install,.[$*])
-	@touch $@ $(VENV)/installed
+	@touch $@ $(VENV)/installed $(addprefix $(VENV)/installed-,$(INCLUDED_IN_$*))

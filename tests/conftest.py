@@ -15,7 +15,9 @@ from tests.support.markers import (
     is_short_run,
     is_slow,
     is_slow_file,
+    is_slow_in_ci,
     leaves_out_slow_tests,
+    sample_slow_cases,
     sample_sweeps,
     short_run,
 )
@@ -30,6 +32,7 @@ CRASH_LOG = crashes.CrashLog()
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--all-cases", action="store_true", help="run every case of all tests but the slow ones")
+    parser.addoption("--slow", action="store_true", help="run the slow tests, but not those kept for a release")
     parser.addoption("--explore", action="store_true", help="give the property tests new random examples")
     parser.addoption("--reference-pack", metavar="PATH", help="the text that tests/api/test_reference_pack.py checks")
 
@@ -52,9 +55,13 @@ def pytest_itemcollected(item: pytest.Item) -> None:
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     sample_sweeps(items)
-    if not leaves_out_slow_tests(config):
+    sample_slow_cases(items)
+    if config.option.slow:
+        chosen = [item for item in items if is_slow_in_ci(item)]
+    elif leaves_out_slow_tests(config):
+        chosen = [item for item in items if not is_slow(item)]
+    else:
         return
-    chosen = [item for item in items if not is_slow(item)]
     if is_short_run(config):
         chosen = short_run(chosen)
     config.hook.pytest_deselected(items=list(set(items) - set(chosen)))

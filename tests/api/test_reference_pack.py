@@ -3,7 +3,7 @@
 It is the pack of Sevenoaks District Council's People & Places Advisory Committee for 10 December 2019, and is
 not in the repository. If you have its text, run:
 
-    make test-reference PACK=path/to/pack.md
+    pytest tests/api/test_reference_pack.py --reference-pack=path/to/pack.md
 
 Without `make`, run `pytest tests/api/test_reference_pack.py --reference-pack=path/to/pack.md`.
 Without a path, the pack is taken from the folder of real papers. The facts are model-labelled.
@@ -27,7 +27,7 @@ def pack(pytestconfig):
     given = pytestconfig.getoption("--reference-pack")
     if given is None:
         if not USUAL_PATH.exists():
-            pytest.skip("no reference pack (run `make test-reference PACK=path/to/pack.md`)")
+            pytest.skip("no reference pack (give --reference-pack=path/to/pack.md)")
         return agendaparse.parse(USUAL_PATH)
     try:
         return agendaparse.parse(given)

@@ -1,6 +1,7 @@
-"""Tests are divided among `make test`, `make precommit` and `make test-more`."""
+"""Tests are divided among `make test`, `.ci/run` and `make test-release`."""
 
 import os
+import re
 import subprocess
 import sys
 from types import SimpleNamespace
@@ -58,6 +59,43 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
     assert "\nOnly invented papers were used" in output
 
 
+SAMPLED_TESTS = """
+import pytest
+
+def test_quick(): ...
+
+@pytest.mark.extended
+def test_slow(): ...
+
+@pytest.mark.release
+def test_costly(): ...
+
+@pytest.mark.timing
+def test_timed(): ...
+
+@pytest.mark.sweep(every=4)
+@pytest.mark.sample(every=2)
+@pytest.mark.parametrize("seed", range(6))
+def test_seed(seed): ...
+"""
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize(
+    ("options", "expected"),
+    [
+        (["--all-cases"], "quick seed[0] seed[4]"),
+        (["--slow"], "slow seed[1] seed[3]"),
+        (["-m", "release"], "costly seed[2] seed[5]"),
+    ],
+)
+def test_each_case_is_quick_or_slow_or_kept_for_a_release(tmp_path, options, expected):
+    (tmp_path / "test_some.py").write_text(SAMPLED_TESTS)
+    command = [sys.executable, "-m", "pytest", "-qc", "pyproject.toml", "-p", "tests.conftest", "--collect-only"]
+    output = subprocess.check_output([*command, "-p", "no:hypothesispytest", *options, tmp_path], cwd=ROOT, text=True)
+    assert re.findall(r"::test_(\S+)", output) == expected.split()
+
+
 @pytest.mark.parametrize(
     ("path", "options", "is_short"),
     [
@@ -65,12 +103,13 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
         (".", {}, True),
         ("tests/archive", {}, False),
         ("tests", {"all_cases": True}, False),
+        ("tests", {"slow": True}, False),
         ("tests", {"markexpr": "browser"}, False),
         ("tests", {"keyword": "votes"}, False),
     ],
 )
 def test_the_run_is_short_unless_tests_are_chosen(path, options, is_short):
-    option = SimpleNamespace(**{"all_cases": False, "markexpr": "", "keyword": ""} | options)
+    option = SimpleNamespace(**{"all_cases": False, "slow": False, "markexpr": "", "keyword": ""} | options)
     assert markers.is_short_run(SimpleNamespace(option=option, args=[str(ROOT / path)])) == is_short
 
 

@@ -1,8 +1,11 @@
 """Which tests each command runs.
 
     make test, pytest                     the short run: a sample of the quick tests, to check an installation
-    make precommit, pytest --all-cases    the quick tests, with all their written cases
-    make test-more                        the slow tests
+    pytest --all-cases                    the quick tests, with all their written cases
+    pytest --slow                         the slow tests, except for those that are kept for a release
+    make precommit                        the quick tests of the changed files; see `tools/nearest_tests.py`
+    .ci/run                               the short run, the quick tests and the slow tests
+    make test-release                     every test
     pytest PATH, -k or -m                 all tests that match; with `--all-cases`, the quick ones
 
 The short run takes a few test functions from each file that has quick ones, evenly spaced, and the first case of each.
@@ -13,11 +16,16 @@ A test is quick unless it is marked:
     @pytest.mark.extended                a slow or exhaustive test, or a test of another tool
     pytestmark = pytest.mark.extended    a whole file of those, which the quick runs do not even import
     @pytest.mark.sweep(every=5)          most of the generated cases of a test; these are `extended` too
+    @pytest.mark.release                 a test that only `make test-release` runs
+    @pytest.mark.sample(every=5)         most of the slow cases of a test; these are `release`
 
 Choose by measured cost (`pytest FILE --durations=0`). The tests of a rule stay quick unless they need a slow tool.
 
 A sweep is for cases that are generated: seeds in a `range`, or the combinations of several `parametrize` marks.
 Every fifth is quick, and so is the first case with each written value.
+A sample is for many cases of one kind, such as seeds, the papers of a corpus or the releases. CI runs the first and
+every fifth after it. Keep `release` for costly tests that a small fault would pass, or that a cheaper test repeats.
+A test of privacy has neither mark.
 Property tests are always `extended`, because Hypothesis reads the whole source before its first example.
 
 The other markers come from a test's fixtures and parameters. A test that finds real papers in another way needs
@@ -35,16 +43,17 @@ from tools.folders import REAL_PAPERS, UNPACKED_ROUNDS
 TESTS = Path(__file__).resolve().parents[1]
 TESTS_PER_FILE = 5  # in the short run
 ARCHIVE_TESTS = TESTS / "archive"  # most of them build an archive, so the short run takes one from each file
-SLOW_MARKERS = ("extended", "timing", "real_papers", "cluster", "s3", "browser")
+NOT_IN_CI = ("release", "timing")
+SLOW_MARKERS = ("extended", "real_papers", "cluster", "s3", "browser", *NOT_IN_CI)
 EXTENDED_FILE = re.compile(r"^pytestmark = \[?\s*pytest\.mark\.extended\b", re.MULTILINE)
 MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
-NEEDS_DEV = "tests of tools that `make test-more` installs"
+NEEDS_DEV = 'tests of tools that need pip install ".[dev]"'
 NO_REAL_PAPERS = f"no real papers in {REAL_PAPERS} (set AGENDAPARSE_PAPERS)"
 
 
 def is_short_run(config: pytest.Config) -> bool:
     """Whether no tests were chosen. `pytest tests` chooses none."""
-    if config.option.all_cases or config.option.markexpr or config.option.keyword:
+    if config.option.all_cases or config.option.slow or config.option.markexpr or config.option.keyword:
         return False
     return all(Path(argument).resolve() in (TESTS, TESTS.parent) for argument in config.args)
 
@@ -60,6 +69,10 @@ def is_slow_file(path: Path) -> bool:
 
 def is_slow(item: pytest.Item) -> bool:
     return any(mark.name in SLOW_MARKERS for mark in item.iter_markers())
+
+
+def is_slow_in_ci(item: pytest.Item) -> bool:
+    return is_slow(item) and not any(mark.name in NOT_IN_CI for mark in item.iter_markers())
 
 
 def short_run(items: list[pytest.Item]) -> list[pytest.Item]:
@@ -103,6 +116,19 @@ def sample_sweeps(items: list[pytest.Item]) -> None:
             values_run[test] |= values
         else:
             item.add_marker("extended")
+        cases_seen[test] += 1
+
+
+def sample_slow_cases(items: list[pytest.Item]) -> None:
+    """Mark the slow cases of each sampled test as `release`, except for every nth."""
+    cases_seen: Counter[str] = Counter()
+    for item in items:
+        sample = item.get_closest_marker("sample")
+        if sample is None or not is_slow(item):
+            continue
+        test = item.nodeid.partition("[")[0]
+        if cases_seen[test] % sample.kwargs["every"]:
+            item.add_marker("release")
         cases_seen[test] += 1
 
 
