@@ -34,6 +34,8 @@ from tests.support.limits import known_limit
         ("£20 M Harbour Fund and £50 K Harbour Fund, or £12.5 M. Harbour dues rose", [20_000_000, 50_000, 12_500_000]),
         ("£20 M. It was £12.75 M. However, £60.00 M. Mohammed", [20_000_000, 12_750_000, 60]),
         ("£40 to 60.00 M. Ash", [40]),
+        ("a loan of £12 M. Harbour dues repay it, and it costs £40 K. Moorings pay", [12_000_000, 40_000]),
+        ("payments of £25 K. Elm and £30 M. Ash", [25, 30]),
         known_limit("£25 K Elm", [25], reason="Without pence or a full stop, an initial is read as a scale."),
         known_limit("£20 M. Harbour dues rose", [20_000_000], reason="The end of a sentence is read as an initial."),
         (None, []),

@@ -1,8 +1,10 @@
 """Find the sums of money in running text."""
 
 from itertools import pairwise
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.numbers.units import SCALE, SCALE_WORD, SCALE_WORDS
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_float
@@ -30,10 +32,33 @@ _INITIAL = regex.compile(
     """,
     regex.VERBOSE,
 )
+_IN_SENTENCE = regex.compile(  # the word before a sum that is not an entry of a list; `(?r)` matches from the end
+    r"""(?rx) \b (?: of | to | at | by | is | are | was | were | be | about | around | some | nearly | over | than
+                   | approximately | totall(?:ing|ed) | cost(?:s|ing)? | worth | borrow\w* | invest\w* | spend ) \ """
+)
+_NEXT_PAYMENT = regex.compile(r"(?:[,;]| and) £")
+_MINUS = regex.compile(r"(?r)(?<![^\s(])(?<![\dmk] )[-−]")  # unlike the dash of "£1m -£2m"
+_NEGATIVE = regex.compile(  # "£(0.5)m", "£-300"
+    rf"(?i)£(?:\(\d[\d,.]{{0,15}}(?:{SCALE_WORD})?\)|[-−]\d(?:[\d,.]{{0,15}}\d)?)(?:(?:{SCALE_WORD})\b)?"
+)
+_UNKNOWN_SCALE = regex.compile(r"(?i)(?:b|mm|tn| ?mill?|[- ]?(?:trillion|miliwn|biliwn|mil+ion\w+))\b")
 _PERCENTAGE = regex.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,6})?(?=\s?(?:%|per\s?cent))")
 _PENCE = regex.compile(r"(?<![\d.,£])\d{1,2}(?=p\b(?!\.m)|\spence\b)")
 _PENCE_IN_FULL = regex.compile(rf"({_PENCE.pattern})(?:p|\spence)")
 _RANGE = regex.compile(r"(?P<dash>[-–])|\s(?:[-–]|to|and)\s")
+
+
+class Sum(NamedTuple):
+    """A sum of money in a text, from one offset up to another. `pounds` is None if its scale is not known."""
+
+    start: int
+    end: int
+    pounds: float | None
+
+
+def may_have_sum(text: str) -> bool:
+    """A quick test, which each text with a sum passes. Most numbers are dates or clauses."""
+    return "£" in text or contains_any(text.casefold(), _CURRENCY_SIGNS)
 
 
 def sums_in(text: str | None) -> list[float]:
@@ -41,14 +66,37 @@ def sums_in(text: str | None) -> list[float]:
 
     A range gives both its ends, which share the pound sign and the scale: "£1-2 million".
     """
-    if not text or not contains_any(text.casefold(), _CURRENCY_SIGNS):  # most numbers are dates or clauses
+    return [_pounds(found, scale) for found, scale in _with_scales(text or "")]
+
+
+def find_sums(text: str) -> list[Sum]:
+    """Return the same sums with their places and signs, and also those such as "£(0.5)m". "£000" is only a unit."""
+    sums = []
+    for found, scale in _with_scales(text):
+        if found["whole"].startswith("00"):
+            continue
+        pounds = _pounds(found, scale)
+        if not scale and (unknown := _UNKNOWN_SCALE.match(text, found.end())):
+            sums.append(Sum(found.start(), unknown.end(), None))
+        elif _MINUS.match(text, 0, found.start()):
+            sums.append(Sum(found.start() - 1, found.end(), -pounds))
+        else:
+            sums.append(Sum(*found.span(), pounds))
+    for found in _NEGATIVE.finditer(text):
+        if amount := read_amount(found[0]):
+            sums.append(Sum(*found.span(), amount.pounds))
+    return sorted(sums, key=lambda found: found.start)
+
+
+def _with_scales(text: str) -> list[tuple[regex.Match[str], str]]:
+    if not may_have_sum(text):
         return []
     numbers = list(_SUM.finditer(text))
     scales = {found: _scale(found) for found in numbers if found["pound"] or found["word"]}
     for low, high in pairwise(numbers):
         if (low["pound"] or high["word"]) and _is_range(low, high):
             scales |= {low: _scale(low) or _scale(high), high: _scale(high)}
-    return [_pounds(found, scales[found]) for found in numbers if found in scales]
+    return [(found, scales[found]) for found in numbers if found in scales]
 
 
 def with_plain_sums(text: str) -> str:
@@ -57,7 +105,7 @@ def with_plain_sums(text: str) -> str:
     def plain(found: regex.Match[str]) -> str:
         return f"£{_pounds(found, _scale(found)):.2f}" if found["pound"] or found["word"] else found[0]
 
-    if contains_any(text.casefold(), _CURRENCY_SIGNS):
+    if may_have_sum(text):
         text = _SUM.sub(plain, text)
     return _PENCE_IN_FULL.sub(lambda found: f"£0.{found[1]:0>2}", text)
 
@@ -109,8 +157,11 @@ def _is_initial(found: regex.Match[str]) -> bool:
     fraction = found["fraction"] or ""
     if found["scale"] == "M" and len(found["whole"]) == 1 and not fraction.endswith("0"):
         return False  # "£5" and "£1.25" are usual as millions, and rare as payments
-    has_pence = len(fraction) == len(".00")
-    return has_pence or bool(initial["stop"] and not fraction)
+    if fraction:
+        return len(fraction) == len(".00")
+    text = found.string
+    is_listed = not _IN_SENTENCE.match(text, 0, found.start()) or _NEXT_PAYMENT.match(text, initial.end())
+    return bool(initial["stop"] and is_listed)  # in a sentence, the full stop ends it: "a loan of £12 M. Dues will"
 
 
 def _may_be_surname(word: str) -> bool:

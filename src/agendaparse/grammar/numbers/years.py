@@ -1,0 +1,84 @@
+"""Find financial years, however they are printed, and write each as "2026/27"."""
+
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+
+MIN_SHORT_YEAR = 15  # without its century, a pair outside these is more often a date, a score or a range of numbers
+MAX_SHORT_YEAR = 45
+
+_YEAR = regex.compile(
+    r"""(?x) (?=\d) (?<! [\d£] | \d[.,/] | (?<![\d/])\d\d?- )
+    (?: (?P<start> (?:19|20)\d\d ) (?: \ ?[/‐‑–-]\ ? | \ to\ (?=\d{4}) ) (?P<end> (?:19|20)\d\d | \d\d? )
+      | (?<! (?i: \b(?: age[ds]? | pages? | para\w* | items? | nos?\.? | minutes? | weeks? | grades? | scp ) )\  )
+        (?P<start> \d\d ) [/‐‑–-] (?P<end> \d\d )                       # "26/27", but not "aged 16-17"
+        (?! \ ?(?i: % | (?: years? | yrs? | hours? | days? | weeks? | months? | \w+\ (?:road|street) )\b ) )
+        (?! \ (?: Jan | Feb | Mar(?:ch)?\b | Apr | May | Ju[nl] | Aug | Sep | Oct | Nov | Dec(?:ember)?\b ) )
+    )
+    (?! \d | [.,]\d | [/-] (?! (?:20)?\d\d[/-]\d\d ) \d )               # not a part of a date or a reference
+    """
+)
+_RANGE_JOINT = regex.compile(r" ?(?:[-–]|to|through to|until) ?")
+_LIST_JOINT = regex.compile(r",? (?:and|&|or) |, ")
+_BASELINE = regex.compile(  # `(?r)` makes `match` start at the end
+    r"""(?irx) \b (?: from | on | than | since | over | above | below | against | versus | vs?\.? | after | beyond
+                    | before | pre | post | prior\ to | compar\w+\ (?: to | with ) )
+        (?: \ (?: the | that | its | in | of | for | original | approved | revised ) ){0,3} [\ -]"""
+)
+
+
+class Period(NamedTuple):
+    """A mention of financial years in a text.
+
+    Attributes:
+        start: Its offset.
+        end: The offset after it.
+        years: One year, or each of a list. It is empty for a span such as "2026/27 to 2029/30" or "2026-30".
+        is_baseline: Whether something is compared with it or starts from it: "a rise on 2025/26".
+    """
+
+    start: int
+    end: int
+    years: tuple[str, ...]
+    is_baseline: bool
+
+    @property
+    def year(self) -> str | None:
+        """The year, if it is only one."""
+        return self.years[0] if len(self.years) == 1 else None
+
+
+def find_periods(text: str) -> list[Period]:
+    """Return the mentions of financial years in a text, in order."""
+    periods: list[Period] = []
+    for found in _YEAR.finditer(text):
+        years = _years(found["start"], found["end"])
+        if years is None:
+            continue
+        last = periods[-1] if periods else None
+        if last and _RANGE_JOINT.fullmatch(text, last.end, found.start()):
+            periods[-1] = Period(last.start, found.end(), (), is_baseline=False)
+        elif last and _LIST_JOINT.fullmatch(text, last.end, found.start()):
+            periods[-1] = last._replace(end=found.end(), years=last.years + years if last.years and years else ())
+        else:
+            periods.append(Period(*found.span(), years, bool(_BASELINE.match(text, 0, found.start()))))
+    return periods
+
+
+def year_of(periods: list[Period]) -> str | None:
+    """Return the one year that a header or a label is about. A span before it is that of the whole table."""
+    own = [period.year for period in periods if not period.is_baseline]
+    return own[-1] if own and len(set(own) - {None}) == 1 else None
+
+
+def _years(start: str, end: str) -> tuple[str, ...] | None:
+    """The year that two numbers name; empty if they are a span of years, and None if they are neither."""
+    first = int(start)
+    is_short = len(start) == len("26")
+    if is_short and not MIN_SHORT_YEAR <= first <= MAX_SHORT_YEAR:
+        return None
+    if is_short:
+        first += 2000
+    if str(first + 1).endswith(end):
+        return (f"{first}/{(first + 1) % 100:02}",)
+    return () if not is_short and int(end) % 100 > first % 100 else None
