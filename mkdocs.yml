@@ -29,6 +29,7 @@ nav:
       - applications.md
       - work-plans.md
       - tables.md
+      - figures.md
       - text.md
   - Other inputs and programs:
       - formats.md

@@ -20,7 +20,7 @@ from tests.archive.query.text_archive import archive_of
 from tests.display.private_papers import COUNCIL, EARLIER, MINUTES, PAPERS, PUBLIC, SECRET
 from tests.model_reader.samples import Scripted
 
-CALLS = ("decisions", "actions", "attendance_by_status", "chunks")
+CALLS = ("decisions", "actions", "attendance_by_status", "chunks", "figures")
 SEARCHES = (SECRET, PUBLIC, "offer", "Zorrel", "complaint")
 
 

@@ -101,7 +101,8 @@ def test_every_column_is_filled_by_the_example(pack):
         m.RagTable(title="Detail", columns=("Target", "Actual"), rows=detailed),
     )
     tables = (*pack.rag_tables, m.RagTable(period="Q2 2030/31", rows=[bounded]), *repeated)
-    merged = from_file(pack.model_copy(update={"rag_tables": tables}), "front.pdf")
+    budget = m.Report(tables=[m.Table(columns=("Service", "2030/31 £000"), rows=[("Piers", "12")])])
+    merged = from_file(pack.model_copy(update={"rag_tables": tables, "reports": (*pack.reports, budget)}), "front.pdf")
     rows = rows_of(map_evidence(merged, lambda where: where.model_copy(update={"lines": (4, 5)})))
     empty = {
         f"{name}.{column}"

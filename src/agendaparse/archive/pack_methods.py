@@ -8,7 +8,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from agendaparse.archive.open import archive_needed
-from agendaparse.models import AgendaPack
+from agendaparse.errors import UsageError
+from agendaparse.models import AgendaPack, Figure
+from agendaparse.tabular.figures import FigureMaker, checked_year, figures_of
 from agendaparse.tabular.list_frames import LISTED_TABLES
 from agendaparse.tabular.table_names import TABLE_OF_FIELD
 
@@ -55,6 +57,23 @@ def search(pack: AgendaPack, words: str, kind: str | None, limit: float | None) 
     with archive_needed("Searches"):
         from agendaparse.archive.query.search.in_pack import search_pack
     return search_pack(pack, words, kind, limit)
+
+
+def figures(pack: AgendaPack, words: str | None, year: str | None) -> list[Figure]:
+    """See `AgendaPack.figures`."""
+    year = checked_year(year)
+    if pack.parts is not None and "sections" not in pack.parts:
+        raise UsageError(
+            "The pack has no figures, because it was parsed without its full text.",
+            remedy='Parse it without `parts`, or add "sections" to them.',
+        )
+    if words is None:
+        return [figure for figure in figures_of(pack) if year in (None, figure.year)]
+    with archive_needed("Searches"):
+        from agendaparse.archive.query.search.figure_ranking import FigureQuery
+    candidates = FigureQuery(search(pack, words, None, 1).query, year).candidates(pack)
+    maker = FigureMaker(pack)
+    return [maker.figure(block, printed) for _, block, printed in candidates]
 
 
 def export(

@@ -23,6 +23,7 @@ from agendaparse.archive.query.meeting_lists import ArchivedMeetings, list_meeti
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import find_people
 from agendaparse.archive.query.persons import ArchivedPerson
+from agendaparse.archive.query.search.figures import figures_near_hits
 from agendaparse.archive.query.search.hits import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
@@ -42,7 +43,7 @@ from agendaparse.archive.storage.manifest import Catalogue, last_run
 from agendaparse.archive.syncing import load_without_repeats
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.models import AgendaPack, Record, TextChunk
+from agendaparse.models import AgendaPack, Figure, Record, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.citation import Citation
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
@@ -50,6 +51,7 @@ from agendaparse.models.lists import RecordList, Result
 from agendaparse.readers.source import Source, open_source
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.tabular.definitions.schema import TABLES
+from agendaparse.tabular.figures import checked_year
 from agendaparse.utils.advice import warn_caller
 
 if TYPE_CHECKING:
@@ -283,6 +285,51 @@ class Archive(Result):
         if not hits and not hits.more:
             self._check_names("paragraphs", council, committee)
         return hits
+
+    @checks_types()
+    def figures(
+        self,
+        words: str,
+        *,
+        year: str | None = None,
+        council: str | None = None,
+        committee: str | None = None,
+        since: dt.date | str | None = None,
+        until: dt.date | str | None = None,
+        kind: str | None = None,
+        limit: float | None = None,
+        since_run: bool = False,
+        all_editions: bool = False,
+        progress: Callable[[int, int], None] | None = None,
+    ) -> RecordList[Figure]:
+        """Find the sums of money that some words describe, as `AgendaPack.figures` does. The table `figures` has all.
+
+        Args:
+            words: Words that a sum has in its label or in a title above it, as for `search`.
+            year: Leave out the sums that name another financial year than this, such as "2026/27".
+            council: Only councils whose name has these words.
+            committee: Only committees whose name has these words.
+            since: Earliest meeting date.
+            until: Latest meeting date.
+            kind: Only sums in this kind of text, such as "recommendation" or "table".
+            limit: Maximum number of figures, and of papers to read. Those with the best hits are read.
+            since_run: Only the papers that the last run of `batch` added.
+            all_editions: Also search the editions that a later file was saved over.
+            progress: Called while the index is built, with the number of chunks done and the total.
+
+        Returns:
+            The candidates, best first, each with its council, meeting and citation.
+
+        Raises:
+            UsageError: `year` is not a financial year, or the search is invalid.
+        """
+        year = checked_year(year)
+        added = last_run(self.store) if since_run else None
+        filters = Filters(council, committee, *_period(since, until), kind, added, all_editions)
+        hits = self._searcher().search(words, filters, None, progress, near=False)
+        if not hits:
+            self._check_names("paragraphs", council, committee)
+        return RecordList.of(Figure, figures_near_hits(self.tables, hits, year, filters, limit))
 
     def _check_names(self, table: str, council: str | None, committee: str | None = None) -> bool:
         """Warn, and return True, if no meeting and no row of a table has a name. A paper may have no meeting."""

@@ -26,6 +26,7 @@ from agendaparse.models import (
     Contact,
     EarlierDecision,
     EqualityAnswer,
+    Figure,
     Implication,
     ItemDocument,
     ItemPapers,
@@ -88,7 +89,7 @@ def _without_business(result: Meeting | Member | ModelUse | PageRange | Profile 
 
 
 @public.register
-def _by_own_flag(record: SectionBlock | Table | MinuteParagraph | EarlierDecision | ClauseVerdict) -> object:
+def _by_own_flag(record: SectionBlock | Table | MinuteParagraph | EarlierDecision | ClauseVerdict | Figure) -> object:
     return None if record.exempt else record
 
 

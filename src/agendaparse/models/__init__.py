@@ -25,6 +25,7 @@ from agendaparse.models.common import (
 )
 from agendaparse.models.correction import Correction, CorrectionAction
 from agendaparse.models.diagnostic import Diagnostic, DiagnosticCode
+from agendaparse.models.figure import Figure
 from agendaparse.models.item_papers import ClauseVerdict, EarlierDecision, ItemPapers
 from agendaparse.models.meeting import Meeting, MeetingKind, Member, MemberRole, NotHeldReason
 from agendaparse.models.minutes import (
@@ -93,6 +94,7 @@ __all__ = [
     "EarlierDecision",
     "EqualityAnswer",
     "Evidence",
+    "Figure",
     "FrozenMap",
     "Implication",
     "InterestKind",

@@ -28,6 +28,7 @@ _FUNCTIONS: Final = {
     "renew_origins": ("agendaparse.models.context.origins", "renew_origins"),
     "wording_source": ("agendaparse.matching.substantive", "wording_source"),
     "chunks": ("agendaparse.exporters.full_text.chunks", "chunks_of"),
+    "figures": ("agendaparse.archive.pack_methods", "figures"),
     "search": ("agendaparse.archive.pack_methods", "search"),
     "export": ("agendaparse.archive.pack_methods", "export"),
 }

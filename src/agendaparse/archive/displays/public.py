@@ -42,6 +42,8 @@ def _listed_meeting(meeting: ArchivedMeeting) -> ArchivedMeeting:
 
 @public.register
 def _table(table: TableReader) -> TableReader:
+    if table.name == "figures":  # each has the flag of its own paragraph or table
+        return table.where(exempt=False)
     exempt = exempt_rows(table.catalogue)
     if table.name not in _OWN_WORDS:  # a row may quote any paper
         return refuse(table) if exempt.has_any_of(Tables(table.catalogue).json_names) else table

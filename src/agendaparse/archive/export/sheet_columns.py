@@ -21,7 +21,9 @@ _PROSE: Final = frozenset(
     """text commentary message interest description executive_summary purpose reason_for_recommendation decision
     recommendation motion_text proposal outcome_raw row_text summary notices ayes_named noes_named""".split()
 )
-_TITLES: Final = frozenset({"title", "minute_title", "record_title", "rag_row_title", "site", "file", "lead_in"})
+_TITLES: Final = frozenset(
+    {"title", "minute_title", "record_title", "rag_row_title", "site", "file", "lead_in", "figure_label"}
+)
 _REDUNDANT: Final = {
     "agenda_items": ("position",),
     "minutes": ("position",),

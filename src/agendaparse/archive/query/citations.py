@@ -21,7 +21,7 @@ def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
         row["pack"],
         file.name,
         row.get("page"),
-        row.get("label"),
+        row.get("page_label", row.get("label")),
         tuple(box) if box else None,
         file.url,
         lines_of_row(row),

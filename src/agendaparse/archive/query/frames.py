@@ -9,7 +9,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.query.row_names import cited_file_column, with_lookups
-from agendaparse.archive.storage.arrow_tables import check_columns
+from agendaparse.archive.storage.arrow_tables import check_columns, with_column
 from agendaparse.models.citation import describe_place
 from agendaparse.tabular.citation import lines_of_row
 from agendaparse.tabular.definitions.columns import TIMESTAMP
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from agendaparse.archive.query.tables import TableReader
 
 _PLACE: Final = ("page", "label", "first_line", "last_line")
-_CITED: Final = ("file", "pack", *_PLACE)
+_CITED: Final = ("file", "pack", "page_label", *_PLACE)
 
 
 def table_frame(
@@ -58,6 +58,8 @@ def _citations(rows: pa.Table, reader: TableReader) -> pa.ChunkedArray:
     files = cited_file_column(rows, reader.catalogue)
     if "page" not in rows.column_names:
         return files
+    if "page_label" in rows.column_names:  # its `label` is not that of the page
+        rows = with_column(rows, "label", rows["page_label"])
     places = _places(rows.select(_PLACE))
     return pc.coalesce(pc.binary_join_element_wise(files, places, ", "), files, places)
 

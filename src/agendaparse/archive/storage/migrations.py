@@ -11,6 +11,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.dataset as ds
 
+from agendaparse.archive.storage.cell_labels import lacks_labels, with_labels
 from agendaparse.archive.storage.folder import Store, part_name, version_of
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.matching.people.posts import ATTENDING
@@ -44,6 +45,8 @@ def upgrade(name: str, table: pa.Table) -> pa.Table:
     for version in range(version_of(table.schema), SCHEMA_VERSION):
         if step := STEPS.get(version, {}).get(name):
             table = step(table)
+    if name == "table_cells" and lacks_labels(table):
+        table = with_labels(table)
     return _conform(name, table)
 
 
@@ -89,7 +92,8 @@ def open_table(catalogue: Catalogue, table: str) -> ds.Dataset:
     if not parts:
         return ds.dataset(schema.empty_table())
     found = catalogue.store.dataset(parts, schema)
-    if catalogue.repeats is not None or _needs_steps(catalogue, table) or _needs_defaults(found, table):
+    is_outdated = _needs_steps(catalogue, table) or _needs_defaults(found, table) or _needs_labels(found, table)
+    if catalogue.repeats is not None or is_outdated:
         found = ds.dataset([ds.dataset(part) for part in read_parts(catalogue, table)])
     return _with_state_of_minutes(found, catalogue) if table == "meetings" else found
 
@@ -113,6 +117,11 @@ def _needs_steps(catalogue: Catalogue, table: str) -> bool:
 
 def _needs_defaults(stored: ds.Dataset, table: str) -> bool:
     return any(stored.count_rows(filter=pc.field(column).is_null()) for column in DEFAULTS.get(table, ()))
+
+
+def _needs_labels(stored: ds.Dataset, table: str) -> bool:
+    unlabelled = pc.field("number").is_valid() & pc.field("figure_label").is_null()
+    return table == "table_cells" and stored.count_rows(filter=unlabelled) > 0
 
 
 def _with_state_of_minutes(meetings: ds.Dataset, catalogue: Catalogue) -> ds.Dataset:

@@ -3,10 +3,11 @@
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import pairwise, takewhile, zip_longest
+from statistics import mode
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.amounts import Amount, has_own_scale, read_amount
+from agendaparse.grammar.numbers.amounts import Amount, decimal_places, has_own_scale, read_amount
 from agendaparse.grammar.numbers.units import SCALE, Unit, names_unit, scales_in, unit_of, without_scale
 from agendaparse.grammar.sentences import has_finite_verb
 from agendaparse.grammar.tables.payments import (
@@ -24,13 +25,20 @@ from agendaparse.grammar.tables.payments import (
     subject_of,
     subject_under,
 )
+from agendaparse.grammar.tables.row_units import (
+    MAX_LABEL_CHARS,
+    MEASURE,
+    OwnUnit,
+    labels_of,
+    stated_unit,
+    unit_among_scaled,
+)
 from agendaparse.grammar.tables.totals import BudgetTotals, PaymentTotals
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
 MAX_HEADING_WORDS = 6  # of a heading between the rows of a table
 MAX_HEADER_CHARS = 150  # of a line of column headers, with any title before it
-MAX_LABEL_CHARS = 120  # of the name of a row; a longer text is a comment
 MAX_BALANCE_CELLS = 3  # with words: a date, a bank and an account
 MIN_COUNT_COLUMNS = 2  # other columns of whole numbers that make a "Total" column a count
 MAX_CHEQUE_STEP = 4  # between the numbers in a list, as some cheques are spoilt or listed elsewhere
@@ -65,10 +73,9 @@ _MENTIONS_MONEY = regex.compile(
                  | fee | charge | price | value | capital | revenue | reserve | debt | borrowing | investment
                  | outturn | estimate | precept | loan | (?: over | under ) spend )s?\b"""
 )
-_MEASURE = r"f\.?t\.?e | headcount | ratio | tax\ ?base | metres | sq\.?\ ?(?:m|ft) | m² | km | hectares | tonnes | yrs"
 # "Headcount", "Pupil numbers"; and "New homes" as the whole header, but not "New homes bonus".
 _MEASURE_HEADER = regex.compile(
-    rf"""(?ix) \b(?: {_MEASURE} | height | length | width | depth | distance | population
+    rf"""(?ix) \b(?: {MEASURE} | height | length | width | depth | distance | population
                   | visit(?:or)?s | rate\b | (?<=\w\ ) numbers | in\ post | wte )s?(?!\w)
     | ^(?: (?: total | new )\  )? (?: posts | jobs | homes | dwellings | units | places | pupils | years | notes? )$"""
 )
@@ -82,19 +89,6 @@ _PRICE_HEADER = regex.compile(r"(?i)\b(?:hourly|day|daily|weekly|hire) rate\b|\b
 _WHOLE_TABLE = regex.compile(r"(?i)\(?all (?:figures|amounts|values)\b")
 _NAMES_YEAR = regex.compile(r"(?i)\d\d|\w year\b")  # accounts may put last year's figures before the names
 _ROW_NUMBER = regex.compile(r"[1-9]\d?(?:\.\d\d?)?")
-_MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE" is a saving
-    rf"""(?ix) ^(?: (?: total | average | council )\  )?
-               (?: (?: number | no\.? | proportion | ratio )\ of\b | (?: {_MEASURE} ) s? (?: $ | \ \( ) )
-    | ^ full [\ -] time \ equivalents?\b
-    | \( (?: {_MEASURE} | number | no\.? ) s? \)$"""
-)
-_LABEL_UNIT = regex.compile(
-    r"""  ^ (?: % | percentage\b )                      # "% collected"
-        | \b as\ an?\ (?: % | percentage )              # "Debt as a percentage of income"
-        | (?<!\d\ ) (?<![^ (]) (?: %\)? | £.{0,10} ) $  # "Rate (%)", "Reserves £000", not "Rise of 2 %"
-    """,
-    regex.IX,
-)
 # A unit other than pounds: "Cost (€)", "Rate (p)", "p/kWh", "in pence". An amount is no unit: "$5", "50 pence".
 _OTHER_CURRENCY = regex.compile(r"[$€](?! ?[1-9])|\(p\)|\bp/\w{3}|(?<!\d )\b[Pp]ence\b")
 _PAYEE_HEADER = regex.compile(
@@ -165,11 +159,18 @@ class MoneyCell(NamedTuple):
         amount: Its number and unit; None for a text.
         total: Whether its row is a total or a balance.
         payment: Whether it is the amount paid in a row of a list of payments. A row has at most one such cell.
+        unscaled: Whether it is a sum of money whose scale is unclear.
     """
 
     amount: Amount | None
     total: bool = False
     payment: bool = False
+    unscaled: bool = False
+
+    @property
+    def is_money(self) -> bool:
+        """Whether it is a sum of money, even if its scale is unclear."""
+        return self.unscaled or (self.amount is not None and self.amount.unit in SCALE)
 
 
 def column_units(
@@ -226,7 +227,10 @@ def read_money(
             total = budget_totals.read(index, is_total=total)
         totals.add(pounds, is_total=total)
         paid = subject == "payments" and not total and pounds is not None and not _is_labelled_unpaid(labels)
-        yield [MoneyCell(amount, total, paid and column == paid_column) for column, amount in enumerate(amounts)]
+        yield [
+            MoneyCell(amount, total, paid and column == paid_column, (index, column) in grid.unscaled)
+            for column, amount in enumerate(amounts)
+        ]
 
 
 def _lists_firms(headers: Sequence[str]) -> bool:
@@ -429,6 +433,7 @@ class _MoneyColumns:
         nearest_first = sorted(filter(None, captions), key=lambda text: not names_unit(text))
         self._table_texts = [*corner, *filter(_WHOLE_TABLE.match, headers), *nearest_first]
         self.unclear: dict[int, str] = {}
+        self.unscaled: set[tuple[int, int]] = set()
         self.has_labels = any(text and not read_amount(text) for row in rows[:1] for text in row)
         self.subject = _subject(headers, rows, captions, context)
         self.headings = _headings_that_count(headers, rows, (*captions, *context))
@@ -465,30 +470,41 @@ class _MoneyColumns:
         return bool(_BUDGET_HEADER.search(header) or scales_in(header))
 
     def amounts(self) -> Iterator[list[Amount | None]]:
-        """Yield the amounts of each row."""
+        """Yield the amounts of each row, and note in `unscaled` the sums whose scale is unclear."""
         units = self.units
-        for row in self._rows:
+        for index, row in enumerate(self._rows):
             if not self._payments and is_row_of_units(row):
                 units = [unit_of(text) if text else unit for text, unit in zip_longest(row, units)]
                 yield [None] * len(row)
                 continue
-            amounts = list(
-                map(read_amount, row, units if self._payments else self._units_in_row(row, units), strict=False)
-            )
-            for column in self.unclear:
-                amount = amounts[column] if column < len(row) else None
-                if amount and amount.unit == "£":
-                    amounts[column] = Amount(amount.number)
+            own_units = {} if self._payments else self._own_units(row, units)
+            amounts = []
+            for column, text in enumerate(row):
+                own = own_units.get(column)
+                amount = read_amount(text, own.unit if own else units[column])
+                is_unclear = column in self.unclear and amount is not None
+                if amount and is_unclear and amount.unit == "£":
+                    amount = Amount(amount.number)
+                if amount and amount.unit is None and (own.is_money if own else is_unclear):
+                    self.unscaled.add((index, column))
+                amounts.append(amount)
             yield amounts
 
-    def _units_in_row(self, row: Sequence[str], units: Sequence[Unit | None]) -> Sequence[Unit | None]:
-        """The units of the columns, unless a row's label has its own: "Band D charge (£)", "Number of homes"."""
-        for label in takewhile(lambda text: len(text) <= MAX_LABEL_CHARS and not read_amount(text), row):
-            stated = _LABEL_UNIT.search(label)
-            own = unit_of(stated[0]) if stated and label != "£" else None  # a lone sign is that of the next figure
-            if own or _MEASURE_LABEL.search(label):
-                return [unit if unit == "%" or self._is_identifier(at) else own for at, unit in enumerate(units)]
-        return units
+    def _own_units(self, row: Sequence[str], units: Sequence[Unit | None]) -> dict[int, OwnUnit]:
+        """By column, the units of the figures of a row that are not in that of their column."""
+        labels = labels_of(row)
+        if stated := stated_unit(labels, row):
+            return {at: stated for at, unit in enumerate(units) if unit != "%" and not self._is_identifier(at)}
+        label = " ".join(filter(None, labels))
+        scaled = (at for at, text in enumerate(row) if units[at] in SCALE and units[at] != "£" and read_amount(text))
+        found = {at: unit_among_scaled(row[at], label, units[at], self._usual_places[at]) for at in scaled}
+        return {at: own for at, own in found.items() if own}
+
+    @cached_property
+    def _usual_places(self) -> list[int]:
+        """The number of decimals that most figures of each column have. A nought is often typed without them."""
+        figures = ([text for text in numbers if text.strip("0") and "%" not in text] for numbers in self._numbers)
+        return [mode(map(decimal_places, texts)) if texts else 0 for texts in figures]
 
     def _column_of_whole_pounds(self) -> int | None:
         """The plain numbers that are the amounts of a list of payments, unless its rows have amounts in their text."""

@@ -9,6 +9,7 @@ from agendaparse.tabular.definitions.columns import (
     DECIMALS,
     EXEMPT,
     FILE,
+    FINANCIAL_YEAR,
     INTEGER,
     ITEM_ID,
     MATTER_ID,
@@ -182,6 +183,24 @@ PAYMENTS: Final = define_record_table(
     label="row_text",
 )
 
+FIGURES: Final = define_record_table(
+    "figures",
+    "A sum of money in a sentence or a table. This is a view, which reads every stored result.",
+    [
+        ("pounds", DECIMAL, "The amount, with its scale applied; null if that is unclear."),
+        ("text", TEXT, "The sum as printed."),
+        ("label", TEXT, "Its sentence, or its row's words and its column's header."),
+        FINANCIAL_YEAR,
+        ("title", TEXT, "Caption of its table, or else its heading."),
+        ("from_picture", BOOLEAN, "True when OCR read its table from a pasted picture."),
+        EXEMPT,
+        *_SOURCE,
+        ITEM_ID,
+    ],
+    brief="pounds text label year title exempt",
+    label="label",
+)
+
 ANSWER_TABLES: Final = (
     MEMBER_VOTES,
     ATTENDANCE_RATES,
@@ -189,4 +208,5 @@ ANSWER_TABLES: Final = (
     PLAN_OUTCOMES,
     PAYMENTS,
     DECISION_CLAUSES,
+    FIGURES,
 )

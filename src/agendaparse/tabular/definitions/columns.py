@@ -215,6 +215,7 @@ NAME_RAW: Final = ("name_raw", TEXT, "The name as printed there, without office 
 BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
 INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")
 DUE_DATE: Final = ("due_date", DATE, "Last day of the day, month or quarter that `due` names; null if ambiguous.")
+FINANCIAL_YEAR: Final = ("year", TEXT, "The financial year that its column, row or clause names, as `2026/27`.")
 WITHDREW: Final = ("withdrew", BOOLEAN, "True if the member left, false if they stayed, null if neither was read.")
 
 
@@ -228,8 +229,13 @@ def define_record_table(
     key: ColumnSpec = _ID,
     lookups: Mapping[str, Lookup] = {},
 ) -> ArchiveTable:
-    """Build a table of records: the given columns, the meeting, the evidence and the keys."""
+    """Build a table of records: the given columns, the meeting, the evidence and the keys.
+
+    If its rows have a `label` of their own, that of their page is `page_label`.
+    """
+    own = {column[0] for column in columns}
+    evidence = [(f"page_{name}" if name in own else name, kind, meaning) for name, kind, meaning in EVIDENCE]
     lookups = {**lookups} if FILE in columns else {**lookups, "file": FILE_NAME}
     return define_table(
-        name, meaning, (*columns, *_MEETING, *EVIDENCE, key, _PACK), brief=brief, label=label, **lookups
+        name, meaning, (*columns, *_MEETING, *evidence, key, _PACK), brief=brief, label=label, **lookups
     )

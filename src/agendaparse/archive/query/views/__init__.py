@@ -3,6 +3,7 @@
 from typing import Final
 
 from agendaparse.archive.query.views.clauses import decision_clauses
+from agendaparse.archive.query.views.figures import figures
 from agendaparse.archive.query.views.members import attendance_rates, member_votes
 from agendaparse.archive.query.views.payments import payments
 from agendaparse.archive.query.views.plans import plan_outcomes
@@ -10,5 +11,13 @@ from agendaparse.archive.query.views.recommendations import recommendation_outco
 
 VIEWS: Final = {
     view.__name__: view
-    for view in (member_votes, attendance_rates, recommendation_outcomes, plan_outcomes, payments, decision_clauses)
+    for view in (
+        member_votes,
+        attendance_rates,
+        recommendation_outcomes,
+        plan_outcomes,
+        payments,
+        decision_clauses,
+        figures,
+    )
 }

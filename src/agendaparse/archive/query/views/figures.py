@@ -1,0 +1,71 @@
+"""The view `figures`. It is read from the stored results, one at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from typing import TYPE_CHECKING, Final
+
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.query.exempt_rows import exempt_rows
+from agendaparse.archive.query.rows import Row
+from agendaparse.matching.names import ID_HASH_CHARS
+from agendaparse.models import AgendaPack
+from agendaparse.tabular.definitions.schema import is_copy
+from agendaparse.tabular.figures import BlockSums, PrintedSum, sums_by_block
+from agendaparse.tabular.record_rows import place_columns
+
+if TYPE_CHECKING:
+    from agendaparse.archive.query.tables import Tables
+
+_OWNER_TABLES: Final = ("all_meetings", "all_agenda_items", "all_minutes", "all_reports", "all_sections")
+_OWNER_COLUMNS: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "item_id")
+
+
+def figures(tables: Tables) -> Iterator[Row]:
+    """Yield each sum of each paper, without those in copies and in editions that were saved over."""
+    hidden = tables.withdrawn | {row["pack"] for row in tables["copies"].where(whole_file=True).rows("pack")}
+    packs = [pack for pack in tables.json_names if pack not in hidden]
+    papers = StoredPapers(tables, packs)
+    for sha256 in packs:
+        for number, block in enumerate(sums_by_block(papers.load(sha256))):
+            owner = papers.owner(sha256, block)
+            for index, printed in enumerate(() if papers.is_copy(owner) else block.sums):
+                yield owner | figure_row(block, printed) | {"id": f"{owner['id']}/figures/{number}/{index}"}
+
+
+def figure_row(block: BlockSums, printed: PrintedSum) -> Row:
+    """Return the columns that a sum has of its own."""
+    place = place_columns(printed.where)
+    return place | {
+        "pounds": printed.pounds, "text": printed.text, "label": printed.label, "year": printed.year,
+        "title": block.title, "exempt": block.exempt, "from_picture": block.from_picture, "page_label": place["label"],
+    }  # fmt: skip
+
+
+class StoredPapers:
+    """Some packs of an archive, with the meeting and the item that the archive gives each part of their text."""
+
+    def __init__(self, tables: Tables, packs: Collection[str]) -> None:
+        """Read the rows that their text belongs to."""
+        self._tables = tables
+        self._copies = set(tables["copies"].to_arrow("id")["id"].to_pylist())
+        self._owners: dict[str, Row] = {}
+        for name in _OWNER_TABLES:
+            table = tables[name].filter(is_in("pack", packs))
+            columns = [column for column in _OWNER_COLUMNS if column in table.columns]
+            self._owners |= {row["id"]: row for row in table.rows(*columns)}
+
+    def load(self, sha256: str) -> AgendaPack:
+        """Load a pack, with the flags that it has from other files."""
+        return exempt_rows(self._tables.catalogue).load(self._tables.json_names[sha256])
+
+    def owner(self, sha256: str, block: BlockSums) -> Row:
+        """Return the row of the minute, report, agenda item or section that a block is in."""
+        prefix = sha256[:ID_HASH_CHARS]
+        section = f"{prefix}/sections/{block.passage.section_index}"
+        unlinked = dict.fromkeys(_OWNER_COLUMNS) | {"id": section, "pack": sha256}
+        return self._owners.get(f"{prefix}/{block.passage.record}") or self._owners.get(section, unlinked)
+
+    def is_copy(self, owner: Row) -> bool:
+        """Return whether the archive prefers another copy of such a row."""
+        return is_copy(owner["id"], self._copies)

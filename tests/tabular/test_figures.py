@@ -1,0 +1,91 @@
+"""`pack.figures()` lists each sum with its words, year and page."""
+
+import pytest
+
+import agendaparse
+from agendaparse import AgendaPack, Section, SectionBlock, Source, Table, UsageError, Where
+
+
+def pack_of(*blocks, **fields):
+    return AgendaPack(
+        source=Source(name="a.pdf", sha256="a" * 64), sections=[Section(kind="other", blocks=blocks)], **fields
+    )
+
+
+def paragraph(text, **fields):
+    return SectionBlock(kind="paragraph", text=text, **fields)
+
+
+def table(header, *rows, **fields):
+    return SectionBlock(
+        kind="table", table=Table(columns=header.split("|"), rows=[row.split("|") for row in rows]), **fields
+    )
+
+
+def test_sums_of_prose_and_tables_are_in_printed_order():
+    pack = pack_of(
+        paragraph("It is late. Dues are £2m in 2030/31."),
+        paragraph("Table 1: Dues"),
+        table("Item|2031/32 £000", "Piers|(250)", "Boats|£40 a day", "Number of berths|12"),
+        table("Item|Cost £00s", "Lamps|7"),
+    )
+    assert [(figure.pounds, figure.text, figure.label, figure.year) for figure in pack.figures()] == [
+        (2_000_000, "£2m", "Dues are £2m in 2030/31.", "2030/31"),
+        (-250_000, "(250)", "Piers · 2031/32 £000", "2031/32"),
+        (40, "£40", "Boats · 2031/32 £000 · £40 a day", "2031/32"),
+        (None, "7", "Lamps · Cost £00s", None),
+    ]
+    assert pack.figures()[1].title == "Table 1: Dues"
+    assert [figure.text for figure in pack.figures(year="2030-2031")] == ["£2m"]
+    assert "7 (scale unclear)" in str(pack.figures())
+
+
+def test_each_sum_cites_the_page_that_it_is_on():
+    where = (Where(page=4), Where(page=5))
+    pack = pack_of(
+        paragraph(
+            "Piers cost £1 and boats £2.", label="3.1", where=where, page_breaks=[(len("3.1 Piers cost £1 "), 5)]
+        ),
+        table("Item|£", "Piers|3", "Boats|4", where=where, row_pages=(4, 5)),
+        table(
+            "Item|Note",
+            "Piers|£5 now, and £6 later",
+            where=where,
+            row_pages=(4,),
+            page_breaks=[(len("Item | Note\nPiers | £5 "), 5)],
+        ),
+    )
+    assert [[where.page for where in figure.where] for figure in pack.figures()] == [[4], [5]] * 3
+    assert str(pack.figures()[1].citation) == "a.pdf, PDF page 5"
+
+
+def test_the_year_is_not_taken_from_the_paper():
+    pack = agendaparse.parse_text("# Budget 2031/32\n\nMinutes of the Cabinet held on 7 May 2031\n\nDues are £5.")
+    assert [figure.year for figure in pack.figures()] == [None]
+
+
+def test_a_page_leaves_out_exempt_figures():
+    figures = pack_of(paragraph("Piers cost £1."), paragraph("The bid is £2.", exempt=True)).figures()
+    assert [figure.exempt for figure in figures] == [False, True]
+    assert "Piers cost" in figures.to_html()
+    assert "The bid" not in figures.to_html()
+    assert "The bid" in figures.to_html(with_exempt=True)
+
+
+def test_a_public_figure_has_no_exempt_title():
+    heading = SectionBlock(kind="heading", text="Bid by Ash Ltd", exempt=True)
+    assert [figure.title for figure in pack_of(heading, paragraph("Piers cost £1.")).figures()] == [None]
+
+
+def test_a_figure_says_that_ocr_read_it():
+    pasted = SectionBlock(kind="table", table=Table(columns=["Item", "£"], rows=[["Piers", "3"]], from_picture=True))
+    figures = pack_of(paragraph("Boats cost £1."), pasted).figures()
+    assert [figure.from_picture for figure in figures] == [False, True]
+    assert "read from a picture" in str(figures)
+
+
+def test_a_calendar_year_and_a_pack_without_text_are_refused():
+    with pytest.raises(UsageError, match="not a financial year"):
+        pack_of().figures(year="2031")
+    with pytest.raises(UsageError, match="without its full text"):
+        pack_of(parts=["agenda"]).figures()
