@@ -132,6 +132,14 @@ def continues_title(above: str, line: str) -> bool:
     return ends_mid_phrase(above) and not ends_in_compound
 
 
+def continues_label(above: str, line: str) -> bool:
+    """Return whether a line in a table is the rest of a row's label: "Upkeep of the / Town Hall"."""
+    if line[:1].islower() or line.startswith("("):
+        return not starts_point(line)
+    is_heading = above.endswith(" in")  # "Money paid in"
+    return (needs_next_word(above) and not is_heading) or above.count("(") > above.count(")")
+
+
 def needs_next_word(text: str) -> bool:
     """Return whether a line ends in a word that cannot end a sentence, or in a name without its surname."""
     return _NEEDS_NEXT_WORD.match(text, max(len(text) - OPEN_END_CHARS, 0)) is not None

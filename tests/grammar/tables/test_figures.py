@@ -18,6 +18,8 @@ from agendaparse import Table
         ("Visits", "1.2m 500k", ["1.2m", "500k"], None),
         ("Visits", "1.2m 900", ["1.2m", "900"], None),
         ("Score", "1.1 1.10 2CR", [1.1, 1.1, -2], None),
+        ("Balance £", "40Dr 505² 6[1] 8‡", [40, 505, 6, 8], "£"),
+        ("Area", "40m² 50m²", ["40m²", "50m²"], None),
         ("Hours", "7.5 2", [7.5, 2], None),
         ("Ref", "1.1 1.10", ["1.1", "1.10"], None),
         ("Para", "(1) (2)", ["(1)", "(2)"], None),
@@ -32,6 +34,13 @@ from agendaparse import Table
 def test_a_column_is_numeric_only_if_nothing_is_lost(header, cells, expected, unit):
     frame = Table(columns=("Site", header), rows=[("Quay", cell) for cell in cells.split()]).to_frame()
     assert (frame[header].dropna().tolist(), frame.attrs["units"].get(header)) == (expected, unit)
+
+
+@pytest.mark.parametrize(
+    ("cell", "expected"), [("Cr 12", -12), ("CR 1,250", -1250), ("Dr 40", 40), ("CR 1", "CR 1"), ("CR7", "CR7")]
+)
+def test_a_credit_may_be_marked_before_its_figure(cell, expected):
+    assert Table(columns=("Site", "Entry"), rows=[("Quay", cell)]).to_frame()["Entry"].tolist() == [expected]
 
 
 @pytest.mark.parametrize(("header", "expected"), [("Task", "1.10"), ("FTE", 1.1), ("Fee £", 1.1)])

@@ -9,11 +9,15 @@ from agendaparse.grammar.values import parse_float, parse_int
 
 _AMOUNT = regex.compile(
     rf"""
+    (?: (?: (?P<credit>CR) | DR ) (?: (?<=(?-i:r)) \.? \s++                            # Cr 12, CR 1,250,
+                                    | \s++ (?= £ | \d++ [,.] \d\d ) ) )?               # but not the risk CR 1
     (?P<pound> £ \s*+ (?=\() )? (?P<open>\()? \s*+                                     # £( or (
     (?P<sign>[-‐‑–−+])? \s*+ (?P<pound>£)? \s*+ (?P<sign2>[-‐‑–−+])? \s*+              # -£ or £-
     (?P<number> \d{{1,3}}(?:,\d{{3}})+(?:\.\d+)? | \d+(?:\.\d+)? | \.\d+ ) \s*+        # 1,250.50
     (?P<close>\))? (?P<scale>{SCALE_WORD})? \s*+ (?P<percent>%)? \s*+ (?P<close>\))?    # (1.2)m or (1.2m)
-    \s*+ (?P<after>[-–−]|CR\.?)? [*†\#]{{0,3}}                                         # a credit; a footnote
+    \s*+ (?: (?P<after>[-–−]|CR\.?) | DR\.? )?                                         # 1,250 Cr
+    \s*+ (?: [*†‡\#]{{1,3}} | \[\d\d?\]                                                 # a footnote: 505*, 505[2]
+           | (?<!(?<!£[\d,.]+)m) [⁰¹²³⁴-⁹]{{1,2}} (?: ,\ ?[⁰¹²³⁴-⁹]{{1,2}} )* )?        # 505², but not 40m²
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -78,7 +82,7 @@ def _read_printed(text: str) -> _Printed | None:
     number = parse_float(match["number"].replace(",", ""))
     if number is None:
         return None
-    if match["open"] or not _POSITIVE.issuperset(match.group("sign", "sign2", "after")):
+    if match["open"] or not _POSITIVE.issuperset(match.group("credit", "sign", "sign2", "after")):
         number = -number
     return _Printed(number, bool(match["percent"]), (match["scale"] or "").casefold(), bool(match["pound"]))
 

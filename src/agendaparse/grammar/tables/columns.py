@@ -19,8 +19,10 @@ ADDED_HEADERS: WordList[ColumnRole] = WordList("rag_columns")
 """The headers that a profile adds."""
 
 FIGURE = regex.compile(
-    r"""  [-+–−(£$€<>~]* \s* £? \s* \.? \d [\d,.\s]*     # "1,250", "-£40", "(.2)"
-          (?: % | [kmb]n? | p | pp | FTE )? \)? \*?      # "<5%", "(£1.2m)", "3.5 FTE*"
+    r"""  (?-i: Cr\  )?                                  # "Cr 1,250"
+          [-+–−(£$€<>~]* \s* £? \s* \.? \d [\d,.\s]*     # "1,250", "-£40", "(.2)"
+          (?: % | [kmb]n? | p | pp | FTE | cr )? \)?     # "<5%", "(£1.2m)", "3.5 FTE"
+          (?: \* | (?<!m) [¹²³⁴-⁹] )?                    # the mark of a footnote
         | [-–—] | n/?a | nil | tbc                       # in place of a number: "n/a"
     """,
     regex.IX,
