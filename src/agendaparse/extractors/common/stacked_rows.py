@@ -8,6 +8,8 @@ from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.tables.columns import FIGURE
 from agendaparse.utils.grouping import group_consecutive, join_consecutive
 
+_DASHES = ("-", "–")
+
 Position = tuple[int, float]
 """A PDF page, and a height on it."""
 
@@ -19,7 +21,7 @@ def stacked_rows(cells: Sequence[Cell], width: int) -> list[list[str]]:
 
 def _rows_by_position(cells: Sequence[Cell], width: int) -> list[list[str]]:
     """A row for each line of figures, if each is level with a label of its own. Some columns may have gaps."""
-    stacks = [cell for cell in cells if cell.column and " " in cell.text and _is_stack(cell)]
+    stacks = [cell for cell in cells if cell.column and is_stack(cell)]
     if not stacks:
         return []
     filled = [cell for cell in cells if cell.text]
@@ -42,13 +44,14 @@ def _rows_by_position(cells: Sequence[Cell], width: int) -> list[list[str]]:
     return [rows[position] for position in sorted(rows)]
 
 
-def _is_stack(cell: Cell) -> bool:
-    """Whether a cell has a figure on each of several lines. A figure with its percentage is one value."""
-    if cell.text[0].isalpha() or read_amount(cell.text):
+def is_stack(cell: Cell) -> bool:
+    """Whether a cell has a figure or a dash on each of several lines. A figure with its percentage is one value."""
+    if not cell.text or cell.text[0].isalpha() or len(lines := _printed_lines(cell)) < 2:
         return False
-    texts = [line.text for line in _printed_lines(cell)]
-    amounts = [text for text in texts if read_amount(text)]
-    return len(texts) > 1 and len({"%" in text for text in amounts}) == 1 and all(map(FIGURE.fullmatch, texts))
+    texts = [line.text for line in lines]
+    if read_amount(cell.text) and texts[0] not in _DASHES and texts[-1] not in _DASHES:  # wrapped in a narrow cell
+        return False
+    return len({"%" in text for text in texts if read_amount(text)}) == 1 and all(map(FIGURE.fullmatch, texts))
 
 
 def _wrapped_entries(cell: Cell, levels: Sequence[Line]) -> list[list[Line]]:
@@ -110,7 +113,7 @@ def _stack_height(cell: Cell) -> int:
     if cell.column == 0 or " " not in text or text[0].isalpha() or "%" in text or read_amount(text):
         return 0
     lines = _lines(cell)
-    is_stack = len(lines) > 1 and all(read_amount(line) or line in ("-", "–") for line in lines)
+    is_stack = len(lines) > 1 and all(read_amount(line) or line in _DASHES for line in lines)
     return len(lines) if is_stack else 0
 
 

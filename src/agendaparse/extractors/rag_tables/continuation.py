@@ -14,9 +14,9 @@ from agendaparse.extractors.rag_tables.sections import slice_rows
 from agendaparse.grammar.tables.stated import stated_status
 from agendaparse.grammar.tables.status import is_status
 from agendaparse.grammar.text import fold, folded_words
+from agendaparse.layout.tables.columns import column_edges
 from agendaparse.layout.tables.cut_rows import join_cells, join_second_halves
 from agendaparse.layout.tables.edges import SNAP
-from agendaparse.layout.tables.stitch import column_edges
 
 MAX_WIDTH_CHANGE = 0.1  # share by which the parts of one table may differ in overall width
 

@@ -19,15 +19,17 @@ from agendaparse.layout.aligned_tables.tolerances import (
 )
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.plain_text import is_on_grid
-from agendaparse.layout.tables.columns import Interval, is_number_or_date, is_numeric
+from agendaparse.layout.tables.columns import Interval, are_amounts, is_number_or_date, is_numeric
 from agendaparse.utils.grouping import group_consecutive
 
 _CURRENCY = frozenset("£$€")
 _MINUS = "-–−"
 _SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
+_WORD = regex.compile(r"\S+")
 _WORD_START = regex.compile(r"(?<= )\S")
 _ITEM_NUMBER = regex.compile(r"\(?(?:\d{1,4}|[a-zA-Z]{1,3})(?:\.\d+)*[.)]?|[•●▪–-]")
 _YEAR_OR_UNIT = regex.compile(r"(?:19|20)\d\d(?:\s*[-/–]\s*(?:20)?\d\d)?|[£$€]\s*[’']?000s?")
+_ENDS_IN_LEADERS_AND_FIGURE = regex.compile(r"\.{4} ?[-(£]*\d[\d,.)]* ?$")
 _SPACE_IN_NUMBER = regex.compile(r"(?<=\d) (?=[.,]\d)")  # wide kerning, read as a space
 _INDIVISIBLE = regex.compile(
     r"""  \d{1,2}(?:st|nd|rd|th)?\s\p{L}{3,9},?\s(?:19|20)\d\d      # 3 May 2031
@@ -116,6 +118,21 @@ class Chunk:
             Chunk(position, self.end, _segment(run, self.text[index:], box._replace(x0=x))),
         )
 
+    def words(self) -> list[Chunk]:
+        """A chunk for each word."""
+        return [self.part(*word.span()) for word in _WORD.finditer(self.text)]
+
+    def part(self, start: int, end: int) -> Chunk:
+        """The text between two indexes, placed by the usual widths of its characters."""
+        text = self.text
+        width = len if self.is_plain_text else printed_length
+        low, high = (width(text[:index]) / width(text) for index in (start, end))
+        box = self.segment.box
+        box = box._replace(x0=box.x0 + low * box.width, x1=box.x0 + high * box.width)
+        length = self.end - self.start
+        segment = _segment(self.segment.runs[0], text[start:end], box)
+        return Chunk(self.start + low * length, self.start + high * length, segment)
+
 
 def _segment(run: Run, text: str, box: Box) -> Segment:
     return Segment(text, box, [replace(run, text=text, box=box)])
@@ -172,7 +189,10 @@ def could_have_number(line: Line) -> bool:
     texts = [run.text for segment in line.segments for run in segment.runs]
     if len(line.segments) > 1 and _ITEM_NUMBER.fullmatch(line.segments[0].text):
         texts = texts[len(line.segments[0].runs) :]
-    return any(is_numeric(text) for text in texts if not text.lstrip()[:1].isalpha() and any(map(str.isdecimal, text)))
+    if any(_ENDS_IN_LEADERS_AND_FIGURE.search(text) for text in texts if "...." in text):
+        return True
+    with_digits = (text for text in texts if not text.lstrip()[:1].isalpha() and any(map(str.isdecimal, text)))
+    return any(is_numeric(text) or are_amounts(text) for text in with_digits)
 
 
 def mean_size(lines: Sequence[Line]) -> float:

@@ -12,11 +12,13 @@ from math import inf
 from operator import itemgetter
 from statistics import median_low
 
-from agendaparse.document import Block, Item, Line
+from agendaparse.document import Block, Item, Line, Run
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import continues_label
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.aligned_tables.build import build_table
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow, chunk_lines, could_have_number
+from agendaparse.layout.aligned_tables.close_cells import with_cells_apart, with_signs_attached
 from agendaparse.layout.aligned_tables.columns import find_columns, is_list_marker
 from agendaparse.layout.aligned_tables.header_lines import MAX_HEADER_WORDS
 from agendaparse.layout.aligned_tables.rows import LineRange, breaks_off
@@ -57,7 +59,7 @@ def find_numeric_tables(lines: Sequence[Line]) -> list[FoundTable]:
     """The tables of numbers among the lines of a page that are in no grid, from top to bottom."""
     if len(lines) < MIN_LINES or not any(map(could_have_number, lines)):
         return []
-    rows = chunk_lines(lines)
+    rows = with_cells_apart(chunk_lines(lines))
     found: list[FoundTable] = []
     previous_end = 0
     for start, end in _aligned_ranges(rows):
@@ -68,6 +70,16 @@ def find_numeric_tables(lines: Sequence[Line]) -> list[FoundTable]:
     return found
 
 
+def numeric_header_runs(lines: Sequence[Line]) -> list[Run]:
+    """The runs in the header of a page's first table of numbers, if that names each column after the first."""
+    for found in find_numeric_tables(lines)[:1]:
+        header = found.table.rows[0]
+        if all(cell.header and cell.text for cell in header[1:]):
+            bottom = max(line.box.bottom for cell in header for block in cell.blocks for line in block.lines)
+            return [run for run in found.runs if run.box.mid_y < bottom]
+    return []
+
+
 def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequence[Interval]) -> FoundTable:
     """The table of some rows of numbers, with its header taken from the lines before them."""
     numbers = _widened_to_headers(numbers, before, body)
@@ -76,6 +88,8 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     header_lines = max(over_numbers, default=0)
     body = [_split_amounts(row, numbers) for row in (*above[header_lines:], *body)]
     body = [_split_leading_figures(row, above[:header_lines]) for row in body]
+    if header_lines:
+        body = [with_signs_attached(row, numbers, above[:header_lines]) for row in body]
     empty = _empty_columns(above[header_lines - 1], body, numbers) if header_lines else []
     typical = _typical_rows(body, numbers)
     if len(typical) == 1:  # a column needs text in two lines
@@ -369,7 +383,8 @@ def _is_same_row(above: ChunkRow, row: ChunkRow) -> bool:
     """Whether a line is a note on the row above, or the rest of a label that wraps before or after its numbers."""
     wraps_below = len(row.chunks) == 1 and not row.numbers and row.y - above.y <= WRAPPED_LINES
     text = row.chunks[0].text
-    goes_on = text[:1].islower() or (_QUANTITY.match(text) is not None and breaks_off(above.chunks[0].text))
+    label = above.chunks[0].text
+    goes_on = continues_label(label, text) or (_QUANTITY.match(text) is not None and breaks_off(label))
     is_rest_of_label = wraps_below and goes_on and not is_list_marker(text.partition(" ")[0])
     return _is_note(row) or _continues(above, row) or is_rest_of_label
 
@@ -379,7 +394,9 @@ def _continues(above: ChunkRow, row: ChunkRow) -> bool:
     if above.numbers or len(above.chunks) > 1 or row.y - above.y > WRAPPED_LINES:
         return False
     label = row.chunks[0]
-    return not label.is_numeric and label.text[:1].islower() and bool(_overlapped(label, [above.chunks[0].extent]))
+    first = above.chunks[0]
+    is_under = bool(_overlapped(label, [first.extent]))
+    return is_under and not label.is_numeric and continues_label(first.text, label.text)
 
 
 def _overlapped(chunk: Chunk, columns: Sequence[Interval]) -> list[Interval]:

@@ -14,6 +14,7 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
+from agendaparse.layout.aligned_tables.numeric import numeric_header_runs
 from agendaparse.layout.aligned_tables.rated import rated_header_runs
 from agendaparse.layout.furniture.banners import are_in_banners
 from agendaparse.layout.furniture.stamps import DIGITS
@@ -97,7 +98,8 @@ def running_heads(
                 yield strip
             else:
                 repeated.add(id(strip))
-    repeated -= _table_headers([strip for strip in upright if strip.at_top and id(strip) in repeated], wording)
+    heads = [strip for strip in upright if strip.at_top and id(strip) in repeated]
+    repeated -= _table_headers(heads, by_number, wording)
     yield from _outermost([strip for strip in upright if not strip.on_tagged_page], repeated)
 
 
@@ -116,13 +118,15 @@ def _may_be_banner(
     )
 
 
-def _table_headers(strips: Sequence[MarginStrip], wording: Wording) -> set[int]:
-    """The ids of the strips that are the header of a table with statuses, which repeats as a running head does."""
+def _table_headers(strips: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> set[int]:
+    """The ids of the strips that head a table of statuses or of figures, and so repeat as a running head does."""
     runs: set[int] = set()
     for page, on_page in group_by(strips, lambda strip: strip.page).items():
         if len(on_page) >= MIN_COLUMNS:
             lines = lines_of((run for strip in on_page for run in strip.runs), page)
             runs.update(map(id, rated_header_runs(lines, wording)))
+            if any(len(line.segments) >= MIN_COLUMNS for line in lines):
+                runs.update(map(id, numeric_header_runs(lines_of(pages[page].runs, page))))
     return {id(strip) for strip in strips if id(strip.run) in runs}
 
 

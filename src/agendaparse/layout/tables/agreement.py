@@ -17,8 +17,9 @@ from agendaparse.layout.aligned_tables.numeric import find_numeric_tables
 from agendaparse.layout.charts import chart_boxes
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
-from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure
+from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure, is_whole_amount
 from agendaparse.layout.tables.grid import RuledGrid
+from agendaparse.layout.tables.subdivide import MIN_STACKED_LINES
 from agendaparse.layout.tables.tagged_cells import TaggedCell, by_row
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG
 from agendaparse.layout.tagged import tables_in
@@ -56,7 +57,7 @@ def contradicted_area(cells: Sequence[TaggedCell], page: DrawnPage) -> Box | Non
     if not rows:
         return None
     labels = _labels_outside(rows, cells, page)
-    has_other_rows = _has_shifted_figures(rows) or any(map(_has_stacked_figures, rows))
+    has_other_rows = _has_shifted_figures(rows) or any(_has_stacked_figures(r) or _has_whole_columns(r) for r in rows)
     if labels or has_other_rows or _is_cut_by_rules(rows, page.grids) or _shares_columns(rows):
         return Box.around([*(text.box for row in rows for text in row), *(run.box for run in labels)])
     return None
@@ -117,6 +118,13 @@ def _shares_columns(rows: _Rows) -> bool:
     texts = (text for row in rows for text in row if len(text.runs) > 1)
     shared = Counter(text.cell.column for text in texts if columns_in_line(text.runs))
     return any(count >= MIN_ROWS and 2 * count > filled[column] for column, count in shared.items())
+
+
+def _has_whole_columns(row: Sequence[_Text]) -> bool:
+    """Whether several cells of a tagged row each hold a column: a header of words, and the amounts below it."""
+    tall = (text.runs for text in row if len(text.runs) > MIN_STACKED_LINES and has_word(text.runs[0].text))
+    stacks = ({round(run.baseline) for run in runs if is_whole_amount(run.text.strip())} for runs in tall)
+    return sum(len(lines) >= MIN_STACKED_LINES for lines in stacks) > 1
 
 
 def _has_shifted_figures(rows: _Rows) -> bool:

@@ -7,7 +7,7 @@ from functools import lru_cache
 from itertools import pairwise
 from operator import attrgetter
 
-from agendaparse.document import Run, Shape
+from agendaparse.document import Run, Shape, Table
 from agendaparse.layout.lines import lines_of, rows_of
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
@@ -17,11 +17,16 @@ from agendaparse.utils.grouping import group_consecutive
 Interval = tuple[float, float]
 """A horizontal extent, from left to right."""
 
+MINUS_SIGNS = ("-", "–", "−")
+
+_PREFIX = re.compile(r"[-–−]?[£$€]|Cr")  # which may be set apart from its figure
 _NUMERIC = re.compile(
-    r"""  [-+–−(]? \s* [£$€]? \s* \.?\d[\d,.]* \s* [%mk)]*  # (£1,200)  4.5%  12m
-        | [-–—] | n/?a | nil                                # in place of a number""",
+    r"""  (?-i:Cr\s)? [-+–−(]? \s* [£$€]? \s* \.?\d[\d,.]* \s* [%mk)]*  # (£1,200)  4.5%  12m
+          (?: \s?cr | [*†]{1,3} | (?<!m) [¹²³⁴-⁹] )?                # a credit, or a footnote's mark
+        | [-–—] | n/?a | nil                                        # in place of a number""",
     re.IGNORECASE | re.VERBOSE,
 )
+_WHOLE_AMOUNT = re.compile(r"[-–−(]?£?-?(?:\d{1,3}(?:,\d{3})+(?:\.\d+)?|\d+\.\d\d|\d{3,}\.\d)\)?")
 _SHORT_DATE = re.compile(
     r"""  \d\d? [/.-] \d\d? [/.-] \d\d(?:\d\d)?             # 03/04/2031
         | (?:\d\d?-)? [A-Z][a-z]{2} - \d\d(?:\d\d)?         # 03-Apr-31  Apr-31
@@ -57,6 +62,19 @@ def is_amount(text: str) -> bool:
     return is_numeric(text) and sum(map(str.isdecimal, text)) > 1 and not _YEAR_OR_SCALE.fullmatch(text.strip())
 
 
+def is_whole_amount(text: str) -> bool:
+    """Whether a text is a number with thousands or pence, so that it is no label and no part of a longer number."""
+    return _WHOLE_AMOUNT.fullmatch(text) is not None
+
+
+def are_amounts(text: str) -> bool:
+    """Whether a text is several figures, at least two of them whole amounts: "1,200.50 0.0 1,400.00"."""
+    if " " not in text or text[0].isalpha():
+        return False
+    words = text.split()
+    return all(map(is_figure, words)) and sum(map(is_whole_amount, words)) > 1
+
+
 def runs_by_line(runs: Iterable[Run]) -> list[list[Run]]:
     """The runs of each line from left to right, and the lines from top to bottom."""
     rows = rows_of(run for run in runs if run.text.strip())
@@ -73,11 +91,22 @@ def columns_in_line(runs: Sequence[Run]) -> list[Interval]:
     lines = lines_of(runs, 0)
     if len(lines) != 1:
         return []
-    # A pound sign may be set apart from its figure.
-    texts = group_consecutive(lines[0].segments, lambda before, _: before[-1].text in ("£", "$", "€"))
+    segments = lines[0].segments
+    if len(segments) == 2 and segments[0].text in MINUS_SIGNS:  # an accounting format has it at the left of the cell
+        return []
+    texts = group_consecutive(segments, lambda before, _: _PREFIX.fullmatch(before[-1].text) is not None)
     if len(texts) < 2 or not is_figure(texts[-1][-1].text):
         return []
-    return [(segments[0].box.x0, segments[-1].box.x1) for segments in texts]
+    return [(text[0].box.x0, text[-1].box.x1) for text in texts]
+
+
+def column_edges(table: Table) -> list[float]:
+    """The median left edge of each column's cells; empty if some column has no cell with a box."""
+    edges: list[list[float]] = [[] for _ in range(table.width)]
+    for cell in table.cells:
+        if cell.box is not None:
+            edges[cell.column].append(cell.box.x0)
+    return [sorted(column)[len(column) // 2] for column in edges] if all(edges) else []
 
 
 def extent(run: Run) -> Interval:

@@ -3,22 +3,21 @@
 A spreadsheet is cut at its blank rows, and its headings may be tagged as paragraphs between the parts.
 """
 
-import re
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import pairwise, takewhile
+from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.layout.tables.columns import Interval, extents_of, is_figure
+from agendaparse.grammar.numbers.units import names_unit
+from agendaparse.layout.tables.columns import Interval, extents_of
+from agendaparse.layout.tables.continuity import filled, has_figure, header_fits, rows_above_figures
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT
 from agendaparse.utils.grouping import group_pairs
 
 MAX_HEADINGS = 2  # between two parts
-
-_UNIT = re.compile(r"[£$€%]\S{0,5}")
 
 
 def join_sheet_parts(items: Sequence[Item]) -> list[Item]:
@@ -53,10 +52,12 @@ def _joined(items: Sequence[Item]) -> Table | None:
     above, below = items[0], items[-1]
     if not (isinstance(above, Table) and isinstance(below, Table)):
         return None
-    if "tagged" not in (above.method, below.method) and not above.method == below.method == "ruled":
+    if "tagged" not in (above.method, below.method) and above.method != "ruled":
         return None  # the finder of aligned numbers reads across blank rows itself
     headings = list(blocks_in(items[1:-1]))
-    if not all(map(_is_heading, headings)) or not _lacks_header(below, above):
+    if not all(map(_is_heading, headings)) or not _are_header_and_figures(above, below):
+        return None
+    if not header_fits(above, below, same_columns=False):
         return None
     columns = _columns_above(above, below)
     if not columns or not all(_follows_closely(upper, lower) for upper, lower in pairwise(items)):
@@ -75,47 +76,15 @@ def _joined(items: Sequence[Item]) -> Table | None:
     return replace(above, cells=cells, pages=tuple(dict.fromkeys((*above.pages, *below.pages))))
 
 
-def _lacks_header(below: Table, above: Table) -> bool:
-    """Whether a table has figures or only units, and does not name its columns as the table above does.
-
-    The heading of a group may repeat the units, or have a note beside it.
-    """
-    header, top = _rows_above_figures(above), _rows_above_figures(below)
-    names = max(map(len, header), default=0)
-    if names < MIN_COLUMNS - 1 or _starts_like(below, above):
+def _are_header_and_figures(above: Table, below: Table) -> bool:
+    """Whether one table names several columns, and the other has figures, or the units that complete a lone header."""
+    header, top = rows_above_figures(above), rows_above_figures(below)
+    if not any(sum(cell.column > 0 for cell in row) >= MIN_COLUMNS - 1 for row in header):
         return False
-    units = {"£", *(word for row in header for text in row for word in text.split() if _UNIT.fullmatch(word))}
-    is_only_header = len(header) == len(above.rows)
-    if len(top) == len(below.rows):
-        return is_only_header and all(_UNIT.fullmatch(text) for row in top for text in row)
-
-    def is_name(text: str) -> bool:
-        if _UNIT.fullmatch(text):
-            return not is_only_header and text not in units  # another scale needs another header
-        return any(map(str.isalnum, text))
-
-    return all(2 * sum(map(is_name, row)) < names for row in top)
-
-
-def _starts_like(below: Table, above: Table) -> bool:
-    """Whether a table has a header of numbers or dates: a row in the style of the other's, unlike its next."""
-    if len(below.rows) < 2:
-        return False
-    first, second = ([cell for cell in row if cell.text and cell.column] for row in below.rows[:2])
-    header = next(([cell for cell in row if cell.text and cell.column] for row in above.rows if len(row) > 1), [])
-    if not any(is_figure(cell.text) for cell in first) or not any(is_figure(cell.text) for cell in second):
-        return False
-    return _styles(first) == _styles(header) != _styles(second)
-
-
-def _styles(cells: Sequence[Cell]) -> set[tuple[bool, int | None]]:
-    return {(cell.bold, cell.fill) for cell in cells}
-
-
-def _rows_above_figures(table: Table) -> list[list[str]]:
-    """The texts after the first column, in each row above the first with a figure there."""
-    rows = ([cell.text for cell in row if cell.text and cell.column] for row in table.rows)
-    return list(takewhile(lambda row: not any(map(is_figure, row)), rows))
+    if len(top) < len(below.rows):
+        return True
+    units = (cell.text for row in top for cell in row if cell.column)
+    return len(header) == len(above.rows) and all(text == "%" or names_unit(text) for text in units)
 
 
 def _is_heading(block: Block) -> bool:
@@ -137,12 +106,17 @@ def _follows_closely(upper: Item, lower: Item) -> bool:
 def _columns_above(above: Table, below: Table) -> dict[int, int]:
     """The column of the upper table that each column of the lower is printed in; empty unless each has its own."""
     upper, lower = _extents(above), _extents(below)
-    is_only_header = len(_rows_above_figures(above)) == len(above.rows)
+    is_only_header = len(rows_above_figures(above)) == len(above.rows)
+    on_same_page = above.pages[-1] == below.pages[0]
+    if not on_same_page and not is_only_header and 2 * len(lower) <= len(upper):
+        return {}  # nothing shows how much space is between them, so a narrow table is another
     columns: dict[int, int] = {}
     for column, (x0, x1) in sorted(lower.items()):
         over = [other for other, (left, right) in upper.items() if min(x1, right) > max(x0, left)]
         if not over and is_only_header:  # a sheet aligns words on the left and figures on the right
             over = sorted(other for other, (left, _) in upper.items() if left <= x0)[-1:]
+        if column == 0 and on_same_page:  # the label of a total may run over several columns
+            over = sorted(over)[:1]
         if len(over) != 1 or over[0] in columns.values():
             return {}
         columns[column] = over[0]
@@ -150,8 +124,10 @@ def _columns_above(above: Table, below: Table) -> dict[int, int]:
 
 
 def _extents(table: Table) -> dict[int, Interval]:
-    """The extent of the text in each column. A text that is alone in its row may run over the others."""
-    rows = ([cell for cell in row if cell.text] for row in table.rows)
+    """The extent of the text in each column. A title, or a text that is alone in its row, may run over the others."""
+    rows = list(map(filled, table.rows))
+    if 0 < len(rows[0]) < MIN_COLUMNS and rows[0][0].column == 0 and not has_figure(rows[0]):
+        del rows[0]
     cells = (cell for row in rows if len(row) > 1 for cell in row if cell.colspan == 1)
     return extents_of(
         (cell.column, line.box.x0, line.box.x1) for cell in cells for block in cell.blocks for line in block.lines

@@ -2,36 +2,30 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import groupby, pairwise
 
-from agendaparse.document import Box, Cell, Table
-from agendaparse.layout.tables.columns import is_amount, is_numeric
+from agendaparse.document import Box, Table
+from agendaparse.layout.tables.columns import is_amount
+from agendaparse.layout.tables.continuity import Row, filled, has_figure, is_bold_header, is_new_header
 from agendaparse.layout.tables.cut_rows import moved
-from agendaparse.layout.tables.header_rows import MIN_HEADERS
-
-_Row = Sequence[Cell]  # its cells with text
+from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS, MIN_HEADERS
 
 
 def split_at_headers(table: Table, is_status: Callable[[str], bool]) -> list[Table]:
     """The tables that are printed one below another in a table's columns; usually only the table itself."""
     if table.width < MIN_HEADERS:
         return [table]
-    starts = _starts([[cell for cell in row if cell.text] for row in table.rows], is_status)
+    rows = list(map(filled, table.rows))
+    starts = _starts(rows, is_status) or _starts_between_figures(rows, is_status)
     if not starts or any(cell.row < start < cell.row + cell.rowspan for start in starts for cell in table.cells):
         return [table]
     return [_part(table, start, end) for start, end in pairwise([0, *starts, len(table.rows)])]
 
 
-def starts_with_title_and_header(table: Table) -> bool:
-    """Whether a table's first row is one text, and its second names the columns."""
-    rows = [[cell for cell in row if cell.text] for row in table.rows[:2]]
-    return len(rows) == 2 and len(rows[0]) == 1 and _is_header(rows[1])
-
-
-def _starts(rows: Sequence[_Row], is_status: Callable[[str], bool]) -> list[int]:
+def _starts(rows: Sequence[Row], is_status: Callable[[str], bool]) -> list[int]:
     """The first row of each later table. It has other headers than the table above, after a title or a blank row."""
     header = next((row for row in rows if len(row) >= MIN_HEADERS), [])
-    if not _is_header(header):
+    if not is_bold_header(header):
         return []
     starts = []
     for index in range(header[0].row + 2, len(rows) - 1):
@@ -40,7 +34,7 @@ def _starts(rows: Sequence[_Row], is_status: Callable[[str], bool]) -> list[int]
             starts.append(index)
             header = row
             continue
-        if len(rows[index - 1]) > 1 or not _is_header(row) or not _heads_amounts(row, rows[index + 1]):
+        if len(rows[index - 1]) > 1 or not is_bold_header(row) or not _heads_amounts(row, rows[index + 1]):
             continue
         if any(is_status(cell.text) for cell in row):  # a record in bold
             continue
@@ -51,29 +45,42 @@ def _starts(rows: Sequence[_Row], is_status: Callable[[str], bool]) -> list[int]
     return starts
 
 
-def _is_next_part(row: _Row, header: _Row) -> bool:
+def _starts_between_figures(rows: Sequence[Row], is_status: Callable[[str], bool]) -> list[int]:
+    """The first row of each later table whose header, with any title, is between two rows of figures."""
+    starts = []
+    header: Sequence[Row] = []
+    for are_figures, group in groupby(range(len(rows)), lambda index: has_figure(rows[index])):
+        indexes = list(group)
+        start, end = indexes[0], indexes[-1] + 1
+        if start == 0 and not are_figures:
+            header = rows[:end]
+        elif header and not are_figures and end < len(rows):
+            start = max(start, end - MAX_HEADER_ROWS)
+            start = next((index for index in range(start, end) if len(rows[index]) > 1), end)
+            has_status = any(is_status(cell.text) for row in rows[start:end] for cell in row)
+            if is_new_header(rows[start:end], rows[end], header) and not has_status:
+                has_title = start > indexes[0] and len(rows[start - 1]) == 1
+                starts.append(start - 1 if has_title else start)
+                header = rows[start:end]
+    return starts
+
+
+def _is_next_part(row: Row, header: Row) -> bool:
     """Whether a row has a header's style and first text, with other names: a wide table that is folded in two."""
-    if row[:1] and row[0].text == header[0].text and _is_header(row):
+    if row[:1] and row[0].text == header[0].text and is_bold_header(row):
         names = _names(row)
         repeated = names.items() & _names(header).items()  # a repeated header may be wrapped in another way
         return row[0].fill == header[0].fill and 2 * len(repeated) < len(names)
     return False
 
 
-def _is_header(row: _Row) -> bool:
-    """Whether a row is several bold texts without figures. A row of units ("£") is too short in letters."""
-    if len(row) < MIN_HEADERS or not all(cell.bold and not is_numeric(cell.text) for cell in row):
-        return False
-    return sum(cell.text[0].isalpha() for cell in row) >= MIN_HEADERS
-
-
-def _heads_amounts(header: _Row, below: _Row) -> bool:
+def _heads_amounts(header: Row, below: Row) -> bool:
     """Whether a row names every column of the next, which has an amount."""
     named = {cell.column for cell in header}
     return all(cell.column in named for cell in below[1:]) and any(is_amount(cell.text) for cell in below)
 
 
-def _names(header: _Row) -> dict[int, str]:
+def _names(header: Row) -> dict[int, str]:
     """The headers after the first column, where a repeated header may have the name of a group."""
     return {cell.column: cell.text for cell in header if cell.column}
 

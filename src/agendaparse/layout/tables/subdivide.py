@@ -5,6 +5,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
+from agendaparse.grammar.line_breaks import continues_label
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import (
@@ -22,7 +23,7 @@ from agendaparse.layout.tables.columns import (
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.rated_lines import row_edges
-from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP, MIN_GAP
+from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP, MIN_GAP, MIN_ROW_GAP
 from agendaparse.layout.wording import NO_WORDING, Wording
 from agendaparse.utils.grouping import group_by, group_pairs
 
@@ -40,7 +41,10 @@ def subdivided(grid: RuledGrid, runs: Sequence[Run], wording: Wording = NO_WORDI
     stacked = [row for row, cells in rows.items() if len(cells) > 1 and _holds_several_rows(list(cells.values()))]
     rated = _edges_of_rated_lines(grid, rows, wording)
     if not stacked:
-        return _with_row_edges(_with_column_edges(grid, rows), [y for edges in rated.values() for y in edges])
+        divided = _with_column_edges(grid, rows)
+        if divided is not grid:  # a stripe may end before the new columns
+            divided = with_continued_rows(divided, runs)
+        return _with_row_edges(divided, [y for edges in rated.values() for y in edges])
     top = grid.ys[min([*stacked, *rated])]
     inside = [run for cells in rows.values() for cell in cells.values() for run in cell]
     lines = runs_by_line(run for run in inside if run.box.mid_y > top)
@@ -129,8 +133,8 @@ def _centred_texts(grid: RuledGrid, runs: Sequence[Run], new_xs: Sequence[float]
 def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     """A grid with its columns continued through unshaded rows and bands, wherever their text has a gap.
 
-    Where rules divide the other rows, a cell without them is merged on purpose, unless it is a line of figures,
-    or a header whose words are all between those rules.
+    Where rules divide the other rows, a cell without them is merged on purpose, unless it has lines of figures,
+    or is a header whose words are all between those rules.
     """
     if len(grid.regions) == len(grid.region_indices):
         return grid
@@ -138,7 +142,7 @@ def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     added: list[Edge] = []
     for index, inside in merged.items():
         box = grid.box_of(grid.regions[index])
-        if grid.ruled and not _is_line_of_figures(inside) and (grid.regions[index].row or _crosses(inside, grid.xs)):
+        if grid.ruled and not _has_lines_of_figures(inside) and (grid.regions[index].row or _crosses(inside, grid.xs)):
             continue
         gaps = find_gaps(map(extent, inside), len(runs_by_line(inside)))
         if any(start <= x <= end for x in grid.xs for start, end in gaps):
@@ -150,20 +154,20 @@ def _crosses(runs: Sequence[Run], xs: Sequence[float]) -> bool:
     return any(start < x < end for start, end in merge_intervals(map(extent, runs), MIN_GAP) for x in xs)
 
 
-def _is_line_of_figures(runs: Sequence[Run]) -> bool:
-    """Whether text is one line with a figure beside a wide gap, as a total on a band of colour is."""
+def _has_lines_of_figures(runs: Sequence[Run]) -> bool:
+    """Whether each line of a text has a figure beside a wide gap, as a total on a band of colour has."""
     lines = lines_of(runs, 0)
-    return len(lines) == 1 and len(lines[0].segments) > 1 and any(is_figure(part.text) for part in lines[0].segments)
+    return all(len(line.segments) > 1 and any(is_figure(part.text) for part in line.segments) for line in lines)
 
 
 def with_continued_rows(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     """A grid with the rows that only fills mark continued through its unshaded columns.
 
-    One of those must have an entry in each row. The others may have empty cells, but no text across two rows. A single
-    text on its left is the label of a group, and keeps all the rows.
+    One of those must have an entry in each row, or hold only figures. The others may have empty cells, but no text
+    across two rows. A single text on its left is the label of a group, and keeps all the rows.
     """
     needed = MIN_STACKED_LINES if grid.rows > MIN_STACKED_LINES else 2  # or the whole body
-    tall = {n for n, region in enumerate(grid.regions) if region.rowspan >= needed and grid.fills[n] is None}
+    tall = {n for n, region in enumerate(grid.regions) if region.rowspan > 1 and grid.fills[n] is None}
     if not tall:
         return grid
     texts = group_pairs((n, run) for run, n in runs_in_cells(grid, runs) if n in tall)
@@ -173,11 +177,21 @@ def with_continued_rows(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
         if any(edge.ruled and ys[0] + SNAP < edge.at < ys[-1] - SNAP for edge in grid.horizontal):
             continue
         entries = {n: found for n in sorted(cells) if (found := _entries(texts.get(n, ()), ys)) is not None}
-        full = (n for n, found in entries.items() if sum(not text[:1].islower() for text in found) == rowspan)
+        full = (n for n, found in entries.items() if _are_figures(found, rowspan) or _fill(found, rowspan, needed))
         if (first := next(full, None)) is not None:
             boxes = (grid.box_of(grid.regions[n]) for n, found in entries.items() if n >= first or len(found) > 1)
             added += [Edge(y, box.x0, box.x1, False) for box in boxes for y in ys[1:-1]]
     return replace(grid, horizontal=sorted([*grid.horizontal, *added])) if added else grid
+
+
+def _are_figures(entries: Sequence[str], rows: int) -> bool:
+    """Whether a tall cell has figures in most of its rows. One in the middle of three may stand for them all."""
+    return 2 * len(entries) >= rows and all(map(is_numeric, entries))
+
+
+def _fill(entries: Sequence[str], rows: int, needed: int) -> bool:
+    """Whether a cell of at least the needed rows has an entry in each, and not the rest of a wrapped text."""
+    return needed <= rows == sum(not text[:1].islower() for text in entries)
 
 
 def _entries(runs: Sequence[Run], ys: Sequence[float]) -> list[str] | None:
@@ -192,9 +206,18 @@ def _entries(runs: Sequence[Run], ys: Sequence[float]) -> list[str] | None:
 
 
 def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:
-    """The heights halfway between the middles of consecutive lines."""
+    """The heights halfway between the middles of consecutive lines, except inside a label that wraps."""
     middles = [Box.around([run.box for run in line]).mid_y for line in lines]
-    return [(above + below) / 2 for above, below in pairwise(middles)]
+    return [(middles[n - 1] + middles[n]) / 2 for n in range(1, len(lines)) if not _wraps(lines[n - 1], lines[n])]
+
+
+def _wraps(above: Sequence[Run], line: Sequence[Run]) -> bool:
+    """Whether two lines share a label, and at most one of them has figures."""
+    upper, lower = ([run for run in runs if not is_numeric(run.text)] for runs in (above, line))
+    if not upper or not lower or (len(upper) < len(above) and len(lower) < len(line)):
+        return False
+    is_one_label = len(merge_intervals(map(extent, [*upper, *lower]), MIN_ROW_GAP)) == 1
+    return is_one_label and continues_label(text_of(upper), text_of(lower))
 
 
 def _holds_several_rows(cells: Sequence[Sequence[Run]]) -> bool:

@@ -1,0 +1,172 @@
+"""Whether rows belong under the header above them. Whatever joins two tables or splits one asks here."""
+
+import re
+from collections.abc import Sequence
+from itertools import takewhile
+
+from agendaparse.document import Cell, Table
+from agendaparse.grammar.numbers.units import names_unit, scales_in
+from agendaparse.layout.tables.columns import is_figure, is_numeric, is_whole_amount
+from agendaparse.layout.tables.header_rows import MIN_HEADERS, count_header_rows, count_repeated_rows
+
+_YEAR_OR_UNIT = re.compile(r"\b20\d\d|[£%](?! ?[1-9])")
+
+Row = Sequence[Cell]
+"""The cells of a row that have text."""
+
+
+def header_fits(above: Table, below: Table, *, same_columns: bool) -> bool:
+    """Whether the rows of a table may stand under the header of the one before it.
+
+    Args:
+        above: The earlier table.
+        below: The later one.
+        same_columns: Whether only a page break parts them. Words above the first figures may then be a row such as
+            "Price on request", so they must also look like a header.
+    """
+    if _starts_with_title_and_header(below) and not count_header_rows(above):
+        return False
+    if count_repeated_rows(above, below):
+        return same_columns
+    header, top = rows_above_figures(above), rows_above_figures(below)
+    if len(top) == len(below.rows):
+        return True
+    figures = filled(below.rows[len(top)])
+    is_only_header = len(header) == len(above.rows)
+    if same_columns:
+        is_new = is_new_header(top, figures, header, starts_page=True) or _has_other_scale(top, header)
+        return is_only_header or not is_new
+    if any(_names_figures(row, figures) for row in top) or _has_header_of_numbers(below, above):
+        return False
+    return is_only_header or not _has_other_scale(top, header)
+
+
+def is_new_header(rows: Sequence[Row], figures: Row, header: Sequence[Row], *, starts_page: bool = False) -> bool:
+    """Whether the rows above some figures are another header than the table's own, and not data or a repeat of it.
+
+    Such a header shares names with the table's, or stands out. In the middle of a page, a row that stands out may be
+    a record in bold, so it must also name a year or a unit.
+    """
+    naming = [index for index, row in enumerate(rows) if _names_figures(row, figures)]
+    known = _known_names(header)
+    may_stand_out = starts_page or any(_YEAR_OR_UNIT.search(cell.text) for row in rows for cell in row if cell.column)
+    candidates = (_names_above(rows[index], figures) for index in naming)
+    # "On request" may be above every figure, but headers differ.
+    distinct = (names for names in candidates if len({cell.text for cell in names}) >= min(2, len(_numbers(figures))))
+    if not any(_are_known(row, known) or (may_stand_out and _stand_out(row, figures, known)) for row in distinct):
+        return False
+    is_repeat = all(any(_repeats(row, other) for other in header) for row in rows[: naming[-1] + 1] if row)
+    return not is_repeat or _has_other_scale(rows, header)
+
+
+def is_bold_header(row: Row) -> bool:
+    """Whether a row is several bold texts without figures. A row of units ("£") is too short in letters."""
+    if len(row) < MIN_HEADERS or not all(cell.bold and not is_numeric(cell.text) for cell in row):
+        return False
+    return sum(cell.text[0].isalpha() for cell in row) >= MIN_HEADERS
+
+
+def rows_above_figures(table: Table) -> list[Row]:
+    """The rows above the first that has a figure after its first column."""
+    return list(takewhile(lambda row: not has_figure(row), map(filled, table.rows)))
+
+
+def has_figure(row: Row) -> bool:
+    """Whether a row has a figure after its first column."""
+    return any(cell.column and is_figure(cell.text) for cell in row)
+
+
+def filled(row: Sequence[Cell]) -> Row:
+    """The cells of a row that have text."""
+    return [cell for cell in row if cell.text]
+
+
+def _starts_with_title_and_header(table: Table) -> bool:
+    rows = list(map(filled, table.rows[:2]))
+    return len(rows) == 2 and len(rows[0]) == 1 and is_bold_header(rows[1])
+
+
+def _names(row: Row) -> list[Cell]:
+    """The cells after the first column that could name a column, unlike a unit or "n/a"."""
+    words = (cell for cell in row if cell.column and any(map(str.isalnum, cell.text)) and not names_unit(cell.text))
+    return [cell for cell in words if cell.text.isdecimal() or not is_numeric(cell.text)]  # a year is a name
+
+
+def _known_names(header: Sequence[Row]) -> list[Cell]:
+    """The names in the rows above a table's figures, down to the heading of its first group."""
+    names: list[Cell] = []
+    for row in header:
+        if names and len(row) == 1 and row[0].column == 0:
+            break
+        names += _names(row)
+    return names
+
+
+def _names_above(row: Row, figures: Row) -> list[Cell]:
+    """The names in a row that are above the numbers of another."""
+    return [name for name in _names(row) if any(_is_above(name, cell) for cell in _numbers(figures))]
+
+
+def _names_figures(row: Row, figures: Row) -> bool:
+    """Whether a row has a name above most of the numbers in another. The heading of a group may have a note."""
+    names, numbers = _names(row), _numbers(figures)
+    return 2 * sum(any(_is_above(name, cell) for name in names) for cell in numbers) > len(numbers)
+
+
+def _numbers(row: Row) -> list[Cell]:
+    return [cell for cell in row if cell.column and is_numeric(cell.text)]
+
+
+def _is_above(name: Cell, cell: Cell) -> bool:
+    return name.column <= cell.column < name.column + name.colspan
+
+
+def _are_known(names: Row, known: Sequence[Cell]) -> bool:
+    texts = {cell.text for cell in names}
+    return 2 * len(texts & {cell.text for cell in known}) >= len(texts)
+
+
+def _stand_out(names: Row, figures: Row, known: Sequence[Cell]) -> bool:
+    """Whether some names are bold or have the fill of the known ones, unlike the figures below them."""
+    if all(cell.bold for cell in names) and not any(cell.bold for cell in _numbers(figures)):
+        return True
+    header_fills = {cell.fill for cell in known} - {None, *(cell.fill for cell in figures)}
+    return all(cell.fill in header_fills for cell in names)
+
+
+def _repeats(row: Row, header: Row) -> bool:
+    """Whether a row repeats one of a header, perhaps with "continued" or with a group's name in an empty corner."""
+    label, *names = _squeezed(row)
+    subject, *known = _squeezed(header)
+    if len(names) != len(known) or not (subject or known):
+        return False
+    # A narrow cell may cut a name short on one page.
+    are_alike = all(name.startswith(other) or other.startswith(name) for name, other in zip(names, known, strict=True))
+    return are_alike and (label.startswith(subject) or not label)
+
+
+def _squeezed(row: Row) -> list[str]:
+    """The label of a row, which may be empty, and its other texts, without spaces or capitals."""
+    texts = ["".join(cell.text.split()).casefold() for cell in row]
+    return texts if row and row[0].column == 0 else ["", *texts]
+
+
+def _has_other_scale(rows: Sequence[Row], header: Sequence[Row]) -> bool:
+    """Whether some rows name a scale above their figures that the header does not: "£m" below "£000"."""
+    scales = {scale for row in rows for cell in row if cell.column for scale in scales_in(cell.text)}
+    return not scales <= {scale for row in header for cell in row for scale in scales_in(cell.text)}
+
+
+def _has_header_of_numbers(below: Table, above: Table) -> bool:
+    """Whether a table has a header of numbers or dates: a row in the style of the other's, unlike its next."""
+    if len(below.rows) < 2:
+        return False
+    first, second = ([cell for cell in row if cell.text and cell.column] for row in below.rows[:2])
+    header = next(([cell for cell in row if cell.text and cell.column] for row in above.rows if len(row) > 1), [])
+    if not has_figure(first) or not has_figure(second) or any(is_whole_amount(cell.text) for cell in first):
+        return False
+    return _styles(first) == _styles(header) != _styles(second)
+
+
+def _styles(row: Row) -> set[tuple[bool, int | None]]:
+    return {(cell.bold, cell.fill) for cell in row}
