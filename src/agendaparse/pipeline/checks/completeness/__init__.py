@@ -12,6 +12,7 @@ from agendaparse.pipeline.checks.completeness.actions import check_actions
 from agendaparse.pipeline.checks.completeness.applications import check_forms
 from agendaparse.pipeline.checks.completeness.attendance import check_attendees
 from agendaparse.pipeline.checks.completeness.decisions import check_decisions
+from agendaparse.pipeline.checks.completeness.figures import check_figures
 from agendaparse.pipeline.checks.completeness.findings import about
 from agendaparse.pipeline.checks.completeness.front_sheet import check_front_sheet
 from agendaparse.pipeline.checks.completeness.listed_applications import check_listed_applications
@@ -55,6 +56,7 @@ def check_completeness(
         diagnostic for paper in pack.sections if paper.kind != "minutes" for diagnostic in check_payment_tables(paper)
     ]
     found += check_scales(pack)
+    found += check_figures(pack)
     found += check_tables(pack)
     if pack.parts is None:
         found += about("reports", check_forms(pack))
