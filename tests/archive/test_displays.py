@@ -353,7 +353,7 @@ def test_a_timeline_cites_the_business_rather_than_an_interest_in_it(tmp_path):
     decision = {"text": "that the pier be sold", "where": [{"page": 7}]}
     items = {"number": "1", "declarations": [interest]}, {"number": "2", "title": "Pier", "resolutions": [decision]}
     shown = str(archive_of_packs(tmp_path, paper(1, *items)).timeline("pier"))
-    assert has_in_order(shown, "a tenant of the pier", "that the pier be sold", "PDF page 7")
+    assert has_in_order(shown, "a tenant of the pier", "that the pier be sold", "PDF p. 7")
 
 
 def test_a_timeline_names_its_only_council_once(tmp_path):
@@ -382,7 +382,7 @@ def test_the_record_of_a_members_decision_keeps_its_paragraphs(tmp_path):
 
 @pytest.mark.parametrize(
     ("labels", "pages", "second"),
-    [((None, None), "PDF pages 6, 9", "PDF p. 9"), (("4", "7"), "printed pages 4, 7 (PDF pages 6, 9)", "· p. 7")],
+    [((None, None), "PDF pp. 6, 9", "PDF p. 9"), (("4", "7"), "pp. 4, 7 (PDF pp. 6, 9)", "· p. 7")],
 )
 def test_the_page_of_each_vote_is_cited(tmp_path, labels, pages, second):
     places = [{"page": page, "label": label} for page, label in zip((6, 9), labels, strict=True)]

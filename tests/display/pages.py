@@ -21,3 +21,23 @@ def in_pack(**fields):
     """A minute with the given records, as part of a pack."""
     minutes = Minutes(items=[MinuteItem(number="7", title="Pier", **fields)])
     return AgendaPack(source={"sha256": "0" * 64}, minutes=[minutes]).minutes[0].items[0]
+
+
+def saved(result, *, with_exempt=False):
+    """The body of a saved page, without what its style sheet hides on a screen."""
+    body = html.fromstring(result.to_html(with_exempt=with_exempt)).body
+    for hidden in body.xpath(".//style | .//*[@class='unstyled' or contains(@class, 'paper-only')]"):
+        hidden.drop_tree()
+    return body
+
+
+def words_of(element):
+    return " ".join(" ".join(element.itertext()).split())
+
+
+def saved_in_sight(result):
+    """The text of a saved page, without what is folded."""
+    body = saved(result)
+    for folded in body.xpath(".//details[not(@open)]/*[not(self::summary)]"):
+        folded.drop_tree()
+    return words_of(body)

@@ -63,10 +63,10 @@ CASES = {
     "lines of a cell": (DisplayTable((), [(["Pier", "", "Quay"],)]), ".//td/div", ["Pier", "Quay"]),
     "short cells": (WIDE, ".//td[@class='short']", ["H1", "p. 2", "Clerk"]),
     "labelled values may wrap": (labelled([("Author", "The Clerk")]), ".//dl/*[not(@class)]", ["Author", "The Clerk"]),
-    "prose": (WIDE, "table[@class='wide']//td[@class='long-text']", [PROSE]),
+    "prose": (WIDE, ".//table[@class='wide']//td[@class='long-text']", [PROSE]),
     "named cells": (WIDE, ".//td[@data-name]", ["H1", "Clerk", PROSE]),
     "few columns": (DisplayTable(("ref", "lead", "note"), [("H1", "Clerk", PROSE)]), ".//td[@data-name]", []),
-    "no prose": (WIDE._replace(rows=[("H1", "p. 2", "Clerk", "Done.")]), "table[@class='wide']", []),
+    "no prose": (WIDE._replace(rows=[("H1", "p. 2", "Clerk", "Done.")]), ".//table[@class='wide']", []),
 }
 
 

@@ -135,7 +135,12 @@ def test_a_meeting_starts_with_what_is_known_of_it(fields, heading):
 
 def test_a_meeting_ends_with_its_next_date_its_actions_its_coloured_tables_and_its_file():
     end = str(example.pack().minutes[0]).partition("Next meeting: ")[2].split("\n")
-    assert end[:4] == ["Tuesday 6 May 2031", "Actions (1)", "", "Table 1: Grants · p. 1 (PDF p. 3)"]
+    assert end[:4] == [
+        "Tuesday 6 May 2031",
+        "Actions (1)",
+        "",
+        "Table 1: Grants · p. 1 (PDF p. 3) · read from a picture",
+    ]
     assert end[-1] == "pack.pdf"
 
 

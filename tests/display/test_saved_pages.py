@@ -14,6 +14,7 @@ from agendaparse import AgendaPack
 from agendaparse.diagnostics import CATALOGUE
 from tests.archive.papers import minutes, report, saved_page
 from tests.archive.query.text_archive import archive_of
+from tests.display import debate
 from tests.display.browser import chromium
 
 SOURCE = {"sha256": "0" * 64, "name": "pack.pdf"}
@@ -235,14 +236,14 @@ def test_members_under_a_heading_in_capitals_have_an_ordinary_title():
     assert "Councillor Ann Ash, Councillor Bo Elm" in text_of(body_of(agendaparse.parse_text(text)))
 
 
-def printed_pages(browser, result, folder):
-    """The lines of each sheet of A4."""
+def printed_pages(browser, result, folder, read=None):
+    """The lines of each sheet of A4, or what `read` makes of it."""
     page = folder / "page.html"
     page.write_text(result.to_html(), "utf-8")
     browser.get(page.as_uri())
     printed = base64.b64decode(browser.execute_cdp_cmd("Page.printToPDF", {"preferCSSPageSize": True})["data"])
     with pypdfium2.PdfDocument(io.BytesIO(printed)) as pdf:
-        return [lines_of(sheet.get_textpage()) for sheet in pdf]
+        return [(read or lines_of)(sheet.get_textpage()) for sheet in pdf]
 
 
 def lines_of(sheet):
@@ -274,13 +275,13 @@ def test_a_phones_first_screen_has_a_recommendation(browser, tmp_path):
 @pytest.mark.extended
 @pytest.mark.browser
 def test_a_printout_has_what_was_asked_and_decided_and_its_files(browser, tmp_path):
-    debate = (
+    discussion = (
         "Councillor Elm moved, seconded by Councillor Oak, that the Cabinet support the scheme. The motion was carried."
         "\n\nRESOLVED that the scheme be supported by the Cabinet."
     )
     name = "Printed minutes of the Cabinet for the fourth of June.md"
     papers = {"/a/page.html": saved_page(("Apologies", ""), ("Pier", "")), "/a/Pier.md": report("Pier")}
-    archive = archive_of(tmp_path / "archive", papers | {f"/a/{name}": minutes(("Pier", debate))})
+    archive = archive_of(tmp_path / "archive", papers | {f"/a/{name}": minutes(("Pier", discussion))})
 
     item = " ".join(printed_pages(browser, archive.meeting().papers_for(2), tmp_path)[0])
     expected = ("Cabinet · 4 Jun 2030", "That the Cabinet support the scheme.", "be supported by", "Pier.md", name)
@@ -302,3 +303,81 @@ def test_no_title_is_at_the_foot_of_a_sheet(browser, tmp_path):
     sheets = printed_pages(browser, pack_of(agenda=agenda, reports=reports), tmp_path)
     assert len(sheets) > 8
     assert [lines[-1] for lines in sheets if "Lease" in lines[-1]] == []
+
+
+YEARS = [f"{year}/{year - 1999} £000" for year in range(2030, 2042)]
+WIDE = {
+    "columns": ["Service", *YEARS],
+    "rows": [["Dredging of the outer harbour", *(f"{number},417,250" for number in range(101, 113))]],
+}
+BUDGET = {"content": [{"heading": "Forecast", "paragraphs": [{"text": "The silt keeps coming."}]}], "tables": [WIDE]}
+
+SCROLLING = """
+document.querySelectorAll("details").forEach((fold) => (fold.open = true));
+const boxes = [document.documentElement, document.querySelector(".agendaparse")];
+return boxes.some((box) => box.scrollWidth > box.clientWidth);
+"""
+HINT_AND_LABEL = """
+const box = document.querySelector(".scrolls");
+box.scrollLeft = box.scrollWidth;
+const hint = parseFloat(getComputedStyle(box.firstChild, "::before").paddingBottom) > 0;
+return [hint, Math.round(box.querySelector("td").getBoundingClientRect().left - box.getBoundingClientRect().left)];
+"""
+
+
+def open_on_phone(browser, result, folder):
+    page = folder / "page.html"
+    page.write_text(result.to_html(), "utf-8")
+    phone = {"width": 390, "height": 664, "deviceScaleFactor": 1, "mobile": True}
+    browser.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", phone)
+    browser.get(page.as_uri())
+
+
+@pytest.mark.extended
+@pytest.mark.browser
+def test_every_kind_of_page_fits_a_phone_and_says_what_it_is(browser, tmp_path):
+    decided = minutes(("Pier", f"RESOLVED {MEND}"), present="Ann Ash, Bo Ash and Cy Oak")
+    archive = archive_of(tmp_path, {"/a/Pier.md": report("Pier"), "/a/Minutes.md": decided})
+    row = {"ref": "H1", "title": "Berths let", "status": "red", "actual": "71%", "target": "85%", "lead": "Clerk"}
+    rated = [{"title": "Scorecard", "rows": [row | {"due": "March 2032", "where": at(12, "10")}], "from_picture": True}]
+    pack = pack_of(report=BUDGET, rag_tables=rated)
+    pages = {
+        "Cabinet · Elmbury": pack, "Item 9 · Pier": pack.papers_for(9), "Report to Cabinet": pack.reports[0],
+        "Table": pack.reports[0].tables[0], "RAG table: Scorecard": pack.rag_tables[0], "9 agenda items": pack.agenda,
+        "Scorecard": AgendaPack(source=SOURCE, rag_tables=rated), "Minutes": debate.pack().minutes[0],
+        "Minute 74": debate.item(74), "Cabinet · Minutes": archive.meeting(), "1 meeting": archive.meetings(),
+        "Search for “pier”": archive.search("pier"), "Timeline": archive.timeline("pier"),
+        "2 people": archive.person("Ash"), "Cy Oak": archive.person("Oak")[0], "decisions": archive.tables.decisions,
+        "rchive": archive,
+    }  # fmt: skip
+    for title, result in pages.items():
+        open_on_phone(browser, result, tmp_path)
+        assert title in browser.title
+        assert not browser.execute_script(SCROLLING), title
+
+
+@pytest.mark.extended
+@pytest.mark.browser
+@pytest.mark.parametrize(("table", "has_hint"), [(WIDE, True), ({"rows": [["Pier", "4", "5"]]}, False)])
+def test_a_wide_table_shows_that_it_scrolls_and_keeps_its_labels(browser, tmp_path, table, has_hint):
+    open_on_phone(browser, agendaparse.Table(**table), tmp_path)
+    assert browser.execute_script(HINT_AND_LABEL) == [has_hint, 0]
+
+
+@pytest.mark.extended
+@pytest.mark.browser
+def test_a_printed_meeting_and_report_have_all_their_text(browser, tmp_path):
+    def printed(result):
+        return "\n".join(printed_pages(browser, result, tmp_path, lambda sheet: sheet.get_text_bounded())).splitlines()
+
+    (meeting,) = debate.pack().minutes
+    words = set(re.findall(r"\w+", " ".join(printed(meeting))))
+    assert {word for item in meeting.items for word in re.findall(r"\w+", item.text)} <= words
+    assert {*debate.FOR, *debate.AGAINST} <= words
+
+    prose = {"executive_summary": "The harbour must be dredged before the spring. " * 8}
+    with_table = printed(pack_of(report=BUDGET | prose).reports[0])
+    assert all(text in " ".join(with_table) for text in ("The silt keeps coming.", *WIDE["rows"][0][1:]))
+    in_usual_type = [line for line in printed(pack_of(report=prose).reports[0]) if "dredged" in line]
+    assert [line for line in with_table if "dredged" in line] == in_usual_type
+    assert "Not printed, but on the saved page: full text of the reports" in " ".join(printed(pack_of()))

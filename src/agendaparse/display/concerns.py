@@ -1,12 +1,24 @@
 """The indicators of an item that need attention: those that are red, and those whose status fell."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from agendaparse.display.record_tables import short_headers
-from agendaparse.display.status import status_word
-from agendaparse.display.view import Cell, Content, DisplayTable, Line, not_shown, shortened, status_cell
-from agendaparse.display.wording import cited, counted, joined
+from agendaparse.display.record_tables import rag_rows_table, short_headers
+from agendaparse.display.status import COLOURS, status_word
+from agendaparse.display.view import (
+    Cell,
+    Content,
+    DisplayPart,
+    DisplayTable,
+    Line,
+    StatusCell,
+    not_shown,
+    section,
+    shortened,
+    status_cell,
+)
+from agendaparse.display.wording import cited_row, counted, joined
 from agendaparse.matching.repeats import distinct_rows, find_repeats
 from agendaparse.models import RagRow, RagTable
 from agendaparse.models.navigation import file_name
@@ -44,6 +56,32 @@ def concerns(tables: Sequence[RagTable], agenda_file: str | None) -> Iterator[Co
     yield not_shown(len(red) + len(fallen) - len(shown), "row", "papers_for(number).rag_tables")
 
 
+def red_indicators(tables: Sequence[RagTable]) -> DisplayPart | None:
+    """All the red rows of some tables, below the count of each status; None if there are no rows.
+
+    An indicator that is printed twice is shown once, under the table that first prints it.
+    """
+    repeats = find_repeats(tables)
+    placed = [
+        (min([(number, index), *repeats.get((number, index), ())]), row)
+        for number, own in enumerate(distinct_rows(tables, repeats))
+        for index, row in own.items()
+    ]
+    if not placed:
+        return None
+    placed.sort(key=lambda pair: pair[0])
+    counts = Counter("red" if _is_red(row) else row.status for _, row in placed)
+    totals = [StatusCell(status, f"{counts[status]:,} {status_word(status)}") for status in COLOURS if counts[status]]
+    red = [(joined((tables[number].title, row.group)), row) for (number, _), row in placed if _is_red(row)]
+    table = rag_rows_table([row for _, row in red])._replace(groups=[group for group, _ in red], is_whole=True)
+    return section("Red indicators", [DisplayTable((), [totals]), table], f"{len(red):,} of {len(placed):,}")
+
+
+def has_red_rows(tables: Sequence[RagTable]) -> bool:
+    """Whether any indicator of some tables is red."""
+    return any(_is_red(row) for table in tables for row in table.rows)
+
+
 def _is_red(row: RagRow) -> bool:
     return row.status == "red" or bool(_red_aspects(row))
 
@@ -62,4 +100,4 @@ def _cells(row: RagRow) -> tuple[Cell, ...]:
     figures = ", ".join(filter(None, (row.actual, row.target and f"target {row.target}")))
     was = _has_fallen(row) and f"was {status_word(row.previous_status)}"
     text = joined((shortened(row.title, MAX_TITLE_CHARS) or row.ref, ", ".join(_red_aspects(row)), figures, was))
-    return status_cell(row.status or "red"), cited(row.where), text
+    return status_cell(row.status or "red"), cited_row(row), text

@@ -7,7 +7,8 @@ from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, E
 
 def for_readers(part: DisplayPart) -> DisplayPart:
     """A view with the parts and the wordings that are meant for a saved page."""
-    return part._replace(body=_body(part.body), audience="everyone")
+    is_folded = part.is_folded and not part.is_open_on_page
+    return part._replace(body=_body(part.body), is_folded=is_folded, audience="everyone")
 
 
 def _body(body: Sequence[Content]) -> list[Content]:
@@ -24,7 +25,7 @@ def _content(content: Content) -> list[Content]:
         case Heading():
             return [content._replace(facts=[_line(fact) if isinstance(fact, Line) else fact for fact in content.facts])]
         case DisplayTable():
-            table = content.trimmed()
+            table = content._replace(is_whole=content.is_whole or content.style == "printed").trimmed()
             rows = [list(map(_cell, row)) for row in table.rows]
             return [table._replace(rows=rows, total=0), *_content(table.note)]
         case Line():
@@ -34,6 +35,8 @@ def _content(content: Content) -> list[Content]:
 
 def _cell(cell: Cell) -> Cell:
     """A cell that says nothing to a reader is None, so that a column of them is left out."""
+    if isinstance(cell, list):
+        return [_line(line if isinstance(line, Line) else Line(line)) for line in cell]
     if not isinstance(cell, Line):
         return cell
     return None if cell.for_readers == "" else _line(cell)

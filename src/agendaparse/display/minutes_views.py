@@ -3,7 +3,7 @@
 import datetime as dt
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import groupby, takewhile
+from itertools import chain, groupby, repeat, takewhile
 
 from agendaparse.display.business import (
     brief_motion_entry,
@@ -12,7 +12,8 @@ from agendaparse.display.business import (
     vote_entry,
 )
 from agendaparse.display.printed_lines import contains_wording, printed_lines
-from agendaparse.display.record_tables import actions_table, applications_table, coloured_tables, printed_table
+from agendaparse.display.printed_tables import coloured_tables, printed_table
+from agendaparse.display.record_tables import actions_table, applications_table
 from agendaparse.display.view import (
     MAX_ROWS,
     Content,
@@ -70,6 +71,7 @@ def meeting_view(
     committee: str | None = None,
     date: dt.date | None = None,
     footer: Sequence[Content] | None = None,
+    anchors: Sequence[str] = (),
 ) -> DisplayPart:
     """A meeting with its attendance and its items.
 
@@ -79,6 +81,7 @@ def meeting_view(
         committee: The name of the body, instead of the printed one.
         date: The date, instead of the printed one.
         footer: What follows the items, instead of the name of the file.
+        anchors: The name of each item, for links to it.
     """
     council = council or minutes.council
     body = body_name(committee or minutes.committee, council)
@@ -94,7 +97,7 @@ def meeting_view(
     main: list[Content] = [
         Heading(joined((kind, council)), body or "Meeting", facts, short_date(date)),
         _attendance(minutes),
-        *map(_item_entry, minutes.items),
+        *map(_item_entry, minutes.items, chain(anchors, repeat("")), strict=False),
         Line(f"Next meeting: {long_date(minutes.next_meeting)}") if minutes.next_meeting else None,
     ]
     actions = minutes.actions()
@@ -127,7 +130,7 @@ def _attendance_count(name: str, count: int) -> str:
     return f"{count} {singular.get(name, name.lower()) if count == 1 else name.lower()}"
 
 
-def _item_entry(item: MinuteItem) -> Entry:
+def _item_entry(item: MinuteItem, anchor: str = "") -> Entry:
     """A minute among others, whose title unfolds to its text. One without business takes one line."""
     body: list[Content] = [
         warning_line(item),
@@ -138,7 +141,8 @@ def _item_entry(item: MinuteItem) -> Entry:
     ]
     title = " ".join((item.title or "No title was read", *(f"({mark})" for mark in _marks(item))))
     line = Line(title, "" if all(map(is_empty, body)) else "strong")
-    return Entry(line, body, item.number or "", note=cited(item.where), style="ruled", full_text=_item_text(item))
+    text = _item_text(item)
+    return Entry(line, body, item.number or "", note=cited(item.where), style="ruled", full_text=text, anchor=anchor)
 
 
 def decided_entry(item: MinuteItem) -> Entry:

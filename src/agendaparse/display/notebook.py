@@ -32,10 +32,16 @@ from agendaparse.display.view import (
     is_empty,
     margin_width,
     shortened,
+    text_of,
 )
 from agendaparse.display.wording import counted
 
 MAX_NARROW_COLUMNS = 3  # a table with prose and more columns is wide
+MIN_SCROLLED_COLUMNS = 3  # a table with fewer always fits
+MAX_REFERENCE_LETTERS = 3  # in a column of references: "12", "CS 1.1"
+PROSE_CHARS = 16  # the least width of a column of prose
+HEADER_SCALE = 0.8  # of the type of a table's header on paper
+GAP_CHARS = 2  # between two columns
 MIN_FOLDED_LINES = 2  # one line takes hardly more space than its fold
 MIN_ROUTINE_ENTRIES = 3  # fewer take hardly more space than their fold
 MAX_ROUTINE_TITLE_CHARS = 50  # in that fold's title
@@ -141,7 +147,7 @@ def _elements(content: Content, gutter: int = 0) -> Iterator[HtmlElement]:
             yield _entry(content, gutter)
         case DisplayTable():
             table = content.trimmed()
-            yield _labelled(table) if table.style == "labelled" else _table(table)
+            yield _labelled(table) if table.style == "labelled" else _scrolling(table)
             yield from _elements(table.note)
 
 
@@ -215,9 +221,10 @@ def _entry(entry: Entry, gutter: int) -> HtmlElement:
     wording = _wording_above_voters(entry)
     content = [*_entry_title(entry, wording), *_body(entry.body[1:] if wording else entry.body)]
     style = "ruled" if entry.style == "routine" else entry.style
+    anchor = {"id": entry.anchor} if entry.anchor else {}
     if not gutter:
-        return E("blockquote" if style == "nested" else "div", _classes("entry", style), *content)
-    attributes = _classes("entry", "gutter", style) | {"style": f"--gutter:{gutter}ch"}
+        return E("blockquote" if style == "nested" else "div", _classes("entry", style) | anchor, *content)
+    attributes = _classes("entry", "gutter", style) | anchor | {"style": f"--gutter:{gutter}ch"}
     return E.dl(attributes, E.dt(entry.margin or "\u00a0"), E.dd(*content))
 
 
@@ -248,12 +255,51 @@ def _entry_title(entry: Entry, wording: Line | None) -> Iterator[HtmlElement]:
         yield E.div(title)
 
 
-def _table(table: DisplayTable) -> HtmlElement:
+def _scrolling(table: DisplayTable) -> HtmlElement:
+    """A table in a box that scrolls if it is too narrow. Paper cannot scroll, and fits the type to `--chars`."""
     is_prose = table.is_prose
-    is_wide = any(is_prose) and len(is_prose) > MAX_NARROW_COLUMNS
-    element = E.table(_classes(table.style or (is_wide and "wide")))
+    labels = _label_column(table)
+    attributes = _classes("scrolls", labels is not None and f"labels{labels + 1}")
+    attributes["style"] = f"--chars:{_least_chars(table, is_prose)}"
+    return E.div(attributes, E.div(_table(table, is_prose)))
+
+
+def _label_column(table: DisplayTable) -> int | None:
+    """The column that stays in sight: the first, or the second if that has words and the first only references."""
+    if not (table.heading or table.style) or len(table.rows[0]) < MIN_SCROLLED_COLUMNS:
+        return None
+    first, second = (max(sum(map(str.isalpha, text_of(row[column]))) for row in table.rows) for column in (0, 1))
+    return 1 if first <= MAX_REFERENCE_LETTERS < second else 0
+
+
+def _least_chars(table: DisplayTable, is_prose: Sequence[bool]) -> int:
+    """The width of a table whose cells are wrapped as far as they may be, with the gaps between them."""
+    total = 0
+    for index, column in enumerate(zip(*table.rows, strict=True)):
+        texts = list(map(text_of, column))
+        if is_prose[index]:
+            width = PROSE_CHARS
+        elif table.style == "printed" and index not in table.figures:
+            width = _longest_word(texts)
+        else:
+            width = max(map(len, texts))
+        total += max(width, round(HEADER_SCALE * _longest_word(table.heading[index : index + 1]))) + GAP_CHARS
+    return total
+
+
+def _longest_word(texts: Sequence[str]) -> int:
+    return max((len(word) for text in texts for word in text.split()), default=0)
+
+
+def _table(table: DisplayTable, is_prose: Sequence[bool]) -> HtmlElement:
+    is_wide = not table.style and any(is_prose) and len(is_prose) > MAX_NARROW_COLUMNS
+    element = E.table(_classes("as-printed" if table.style == "printed" else table.style, is_wide and "wide"))
     if any(table.heading):
-        element.append(E.thead({"class": "names"}, E.tr(*map(E.th, table.heading))))
+        names = (
+            E.th(_classes(column in table.figures and "figure"), name) for column, name in enumerate(table.heading)
+        )
+        element.append(E.thead({"class": "names"}, E.tr(*names)))
+    totals = set(table.totals)
     for index, row in enumerate(table.rows):
         if group := table.group_starting_at(index):
             element.append(E.tr({"class": "group"}, E.th(group, colspan=str(len(row)))))
@@ -261,9 +307,11 @@ def _table(table: DisplayTable) -> HtmlElement:
         for column, cell in enumerate(cells):
             if is_prose[column]:
                 cell.set("class", "long-text")
+            elif column in table.figures:
+                cell.set("class", "figure")
             if is_wide and table.heading and table.heading[column] and not len(cell):
                 cell.set("data-name", _escaped(table.heading[column]))
-        element.append(E.tr(*cells))
+        element.append(E.tr(_classes(index in totals and "total"), *cells))
     return element
 
 
@@ -293,7 +341,7 @@ def _cell(value: Cell, tag: str = "td") -> HtmlElement:
 
 def _line(tag: str, line: Line) -> HtmlElement:
     pieces = [E.mark(text) if is_highlighted else text for text, is_highlighted in line.pieces] or [line.text]
-    if line.link and line.link.startswith(("http://", "https://")):
+    if line.link and line.link.startswith(("http://", "https://", "#")):
         pieces = [E.a({"href": line.link}, *pieces)]
     if line.style == "code":
         return E(tag, E.code(*pieces))

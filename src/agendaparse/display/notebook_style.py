@@ -34,7 +34,7 @@ _TEXT = """
 & [open] > summary::before, & [open] > summary .opener::before { transform: rotate(90deg); }
 & summary:has(> .aside) { display: flex; flex-wrap: wrap; justify-content: space-between; align-items: baseline;
   gap: 0 1em; }
-& .aside { white-space: nowrap; }
+& .entry-title > .aside { white-space: nowrap; }
 & details { margin: 0; }
 & details:not(.rest, .full-text, .routine) > :not(summary) { margin-left: 1.1em; }
 & details[open] > :last-child { margin-bottom: .6em; }
@@ -84,6 +84,7 @@ _ENTRIES = """
 & h4 + .ruled { border-top: 0; padding-top: 0; }
 & .gutter.member { grid-template-columns: 6.8em minmax(0, 1fr); margin: .35em 0; }
 & .member > dt { color: inherit; font-weight: 600; }
+& .entry:target { background: rgba(242,169,0,.14); }
 & .nested { margin-left: .4em; padding-left: 1.1em; border-left: 1px solid var(--rule); }
 & .entry:is(.stop, .decided) { margin: 0; }
 & .entry:is(.stop, .decided) > dd { position: relative; padding: 0 0 1em 1.1em; border-left: 1px solid var(--rule); }
@@ -128,6 +129,12 @@ _TABLES = """
 & .long-text { min-width: min(14em, 16cqi); overflow-wrap: anywhere; }
 & .status { padding: 0 .5em; margin-right: .3em; border-radius: .3em; white-space: nowrap; }
 & .calendar :is(th, td):not(:first-child) { text-align: center !important; padding: .25em .5em; min-width: 0; }
+& .scrolls { overflow-x: auto; }
+& .as-printed :is(th, td) { padding: .25em .5em; white-space: normal; }
+& .as-printed th { vertical-align: bottom; }
+& .as-printed .figure { text-align: right !important; font-variant-numeric: tabular-nums; }
+& .as-printed td.figure { white-space: nowrap; }
+& .total { font-weight: 700; border-top: 1.5px solid; }
 """
 
 # In a narrow pane, the cells of a wide table flow onto several lines, each after the name of its column.

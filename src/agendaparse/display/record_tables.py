@@ -7,8 +7,6 @@ from typing import Any
 from agendaparse.display.status import ARROWS, status_word
 from agendaparse.display.view import (
     Cell,
-    ColouredCell,
-    DisplayPart,
     DisplayTable,
     Line,
     SymbolCell,
@@ -16,19 +14,19 @@ from agendaparse.display.view import (
     status_cell,
 )
 from agendaparse.display.wording import (
+    FROM_PICTURE,
     attendee,
     body_name,
     citation_line,
     cited,
-    cited_table,
+    cited_row,
+    commentary_line,
     declarer,
     in_pounds,
     interest_details,
     joined,
     short_date,
-    titled,
 )
-from agendaparse.exporters.full_text.cells import cells_of
 from agendaparse.models import (
     Action,
     AgendaItem,
@@ -43,7 +41,6 @@ from agendaparse.models import (
     ReportParagraph,
     Section,
     SectionBlock,
-    Table,
     TextChunk,
 )
 from agendaparse.models.common import line_span
@@ -113,19 +110,6 @@ def _declarations_table(declarations: Sequence[Declaration]) -> DisplayTable:
     return DisplayTable(("declared by", "kind", "in", "", "interest", ""), rows)
 
 
-def printed_table(table: Table) -> DisplayPart:
-    """A table as it is printed, with its colours and notes."""
-    rows = [[ColouredCell(colour, text) if colour else text for text, colour in row] for row in cells_of(table)]
-    heading = table.columns + ("",) * (max(map(len, rows), default=0) - len(table.columns)) if table.columns else ()
-    notes = DisplayTable((), [[table.notes]] if table.notes else [])
-    return DisplayPart(titled("Table", table.title), (DisplayTable(heading, rows), notes), note=cited_table(table))
-
-
-def coloured_tables(tables: Iterable[Table]) -> list[DisplayPart]:
-    """A fold for each table that has colours, which its text does not show."""
-    return [printed_table(table).folded() for table in tables if table.colours]
-
-
 def _diagnostics_table(diagnostics: Sequence[Diagnostic]) -> DisplayTable:
     rows = [
         (diagnostic.severity, Line(diagnostic.code, for_readers=""), diagnostic.message, cited(diagnostic.where))
@@ -162,8 +146,8 @@ def rag_rows_table(rows: Sequence[RagRow]) -> DisplayTable:
     for row in rows:
         statuses = [row.ratings.get(aspect) for aspect in aspects] or [row.status]
         ratings = "" if aspects else _ratings_line(row)
-        text = [Line(row.title or ""), Line(ratings), Line(shortened(row.commentary), "faint")]
-        details = (row.actual, row.target, row.lead, row.due, cited(row.where))
+        text = [Line(row.title or ""), Line(ratings), commentary_line(row.commentary)._replace(style="faint")]
+        details = (row.actual, row.target, row.lead, row.due, cited_row(row))
         direction = row.direction and SymbolCell(ARROWS[row.direction], row.direction)
         cells.append((row.ref, *map(status_cell, statuses), direction, text, *details))
     rated = list(short_headers(aspects).values()) or ["status"]
@@ -204,10 +188,12 @@ def _report_paragraphs_table(paragraphs: Sequence[ReportParagraph]) -> DisplayTa
 
 
 def _blocks_table(blocks: Sequence[SectionBlock]) -> DisplayTable:
-    rows = [
-        (cited(block.where), block.kind.replace("_", " "), shortened(block.full_text).splitlines()) for block in blocks
-    ]
+    rows = [(cited(block.where), _block_kind(block), shortened(block.full_text).splitlines()) for block in blocks]
     return DisplayTable(("", "kind", "text"), rows)
+
+
+def _block_kind(block: SectionBlock) -> str:
+    return joined((block.kind.replace("_", " "), block.table and block.table.from_picture and FROM_PICTURE))
 
 
 def _chunks_table(chunks: Sequence[TextChunk]) -> DisplayTable:
@@ -225,7 +211,7 @@ def _figures_table(figures: Sequence[Figure]) -> DisplayTable:
     rows: list[Sequence[Cell]] = []
     for figure in figures:
         amount = f"{figure.text} (scale unclear)" if figure.pounds is None else in_pounds(figure.pounds)
-        flags = ("exempt" if figure.exempt else None, "read from a picture" if figure.from_picture else None)
+        flags = ("exempt" if figure.exempt else None, FROM_PICTURE if figure.from_picture else None)
         words = [Line(shortened(figure.label)), Line(joined((figure.title, *flags)), "faint")]
         meeting = joined((figure.council, body_name(figure.committee, figure.council), short_date(figure.date)))
         source = cited(figure.where) if has_one_file else [Line(meeting), citation_line(figure.citation)]

@@ -20,13 +20,15 @@ from agendaparse.display.view import (
     not_shown,
     shortened,
     status_cell,
+    text_of,
 )
-from agendaparse.display.wording import citation_line, cited, joined
+from agendaparse.display.wording import citation_line, cited, cited_row, joined
 from agendaparse.models import (
     AgendaItem,
     MinuteItem,
     Minutes,
     Motion,
+    RagRow,
     RagTable,
     Recommendation,
     Report,
@@ -139,4 +141,7 @@ def _cell(kind: object, value: Any, max_chars: int) -> Cell:
 
 def _place(result: object) -> str:
     """Where a record of a pack, or a result from an archive, is printed."""
-    return cited(getattr(result, "where", ())) or str(getattr(result, "citation", ""))
+    if isinstance(result, RagRow):
+        return cited_row(result)
+    citation = getattr(result, "citation", None)
+    return cited(getattr(result, "where", ())) or (text_of(citation_line(citation)) if citation else "")

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from agendaparse.display.view import Content, DisplayPart, Entry, Line, Outline, OutlineLine, Tally, section, shortened
 from agendaparse.display.wording import counted, joined, page_name
-from agendaparse.models import ClauseVerdict, ItemPapers
+from agendaparse.models import ClauseVerdict, ItemPapers, MinuteItem
 
 MAX_CLAUSE_CHARS = 300  # of a clause or its evidence, at the start of a meeting's view
 CONTEXT_CHARS = 80  # of a quotation, before the words that were changed
@@ -19,11 +19,16 @@ _VERDICT_NAMES = {
 
 
 class ItemVerdicts(NamedTuple):
-    """The title of an item, its recommended clauses, and those that an amendment added."""
+    """The title of an item, its recommended clauses, and those that an amendment added.
+
+    `minute` is the one that decided it, and `anchor` the name of that minute's entry in the same view.
+    """
 
     title: str | None
     verdicts: Sequence[ClauseVerdict]
     added: Sequence[ClauseVerdict]
+    minute: MinuteItem | None = None
+    anchor: str = ""
 
 
 def verdict_lines(papers: ItemPapers) -> Iterator[Content]:
@@ -35,8 +40,8 @@ def verdict_lines(papers: ItemPapers) -> Iterator[Content]:
     if adopted := [clause for clause in papers.verdicts if clause.verdict == "adopted"]:
         labels = ", ".join(clause.label or "" for clause in adopted) if all(map(_is_numbered, adopted)) else ""
         yield Line(f"Adopted: {counted(len(adopted), 'clause')}" + (f" ({labels})" if labels else ""), "strong")
-    yield from (_clause_entry(clause) for clause in papers.verdicts if clause.verdict != "adopted")
-    yield from map(_added_entry, papers.added_clauses)
+    yield from (_clause_entry(clause, papers.minuted) for clause in papers.verdicts if clause.verdict != "adopted")
+    yield from (_added_entry(clause, papers.minuted) for clause in papers.added_clauses)
 
 
 def _has_open_minutes(papers: ItemPapers) -> bool:
@@ -65,17 +70,26 @@ def _without_verdict(item: ItemVerdicts) -> Line | None:
 
 def _departure(item: ItemVerdicts) -> Entry | None:
     others = [clause for clause in item.verdicts if clause.verdict not in ("adopted", None)]
-    body = [*(_clause_entry(clause, MAX_CLAUSE_CHARS) for clause in others), *map(_added_entry, item.added)]
-    return Entry(item.title or _NO_TITLE, body, style="ruled") if body else None
+    minuted = [item.minute] if item.minute else []
+    body = [
+        *(_clause_entry(clause, minuted, MAX_CLAUSE_CHARS) for clause in others),
+        *(_added_entry(clause, minuted) for clause in item.added),
+    ]
+    title = Line(item.title or _NO_TITLE, "strong", f"#{item.anchor}" if item.anchor else None)
+    number = item.minute and item.minute.number and f"minute {item.minute.number}"
+    return Entry(title, body, detail=number or "", style="ruled") if body else None
 
 
-def _added_entry(clause: ClauseVerdict) -> Entry:
+def _added_entry(clause: ClauseVerdict, minuted: Sequence[MinuteItem]) -> Entry:
     words = Outline([OutlineLine(line) for line in clause.clause.splitlines()], style="decided")
-    return Entry(f"Added by amendment {_label(clause)}".strip(), [words, _source(clause)], style="nested")
+    return Entry(f"Added by amendment {_label(clause)}".strip(), [words, _source(clause, minuted)], style="nested")
 
 
-def _source(clause: ClauseVerdict) -> Line:
-    return Line(", ".join(filter(None, (clause.decision_file, page_name(clause.decision_page, None)))), "faint")
+def _source(clause: ClauseVerdict, minuted: Sequence[MinuteItem]) -> Line:
+    """The file and page of a verdict. Only its minute has the number that is printed on that page."""
+    labels = (place.label for minute in minuted for place in minute.where if place.page == clause.decision_page)
+    page = page_name(clause.decision_page, next(labels, None))
+    return Line(", ".join(filter(None, (clause.decision_file, page))), "faint")
 
 
 def _is_numbered(clause: ClauseVerdict) -> bool:
@@ -95,7 +109,7 @@ def _excerpt(text: str, changed: Sequence[str], max_chars: int) -> str:
     return ("… " if first_word else "") + shortened(text[first_word:], max_chars)
 
 
-def _clause_entry(clause: ClauseVerdict, max_chars: int | None = None) -> Entry:
+def _clause_entry(clause: ClauseVerdict, minuted: Sequence[MinuteItem], max_chars: int | None = None) -> Entry:
     def quoted(text: str, cue: str, changed: Sequence[str]) -> Outline:
         lines = _excerpt(text, changed, max_chars).splitlines() if max_chars else text.splitlines()
         return Outline([OutlineLine(line) for line in lines], cue, style="decided" if cue == "Minutes" else "")
@@ -108,6 +122,6 @@ def _clause_entry(clause: ClauseVerdict, max_chars: int | None = None) -> Entry:
         Line(joined(f"{name}: “{'”, “'.join(phrases)}”" for name, phrases in changes if phrases), "strong"),
         quoted(clause.clause, "Recommended", clause.dropped),
         quoted(clause.evidence, "Minutes", clause.added) if clause.evidence else None,
-        _source(clause),
+        _source(clause, minuted),
     ]
     return Entry(joined((title, vote)), body, style="nested")

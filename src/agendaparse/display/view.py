@@ -24,7 +24,7 @@ class StatusCell(NamedTuple):
 
 
 class ColouredCell(NamedTuple):
-    """A cell of a printed table, with the name of its colour."""
+    """A cell of a printed table, with the name of its colour. Text gives that name if the cell is empty."""
 
     colour: str
     text: str
@@ -40,7 +40,8 @@ class SymbolCell(NamedTuple):
 class Line(NamedTuple):
     """A line with a style, a link, or `pieces`: the same text in parts, each with whether it is highlighted.
 
-    If it has a code or a call, `for_readers` is what a saved page says instead, which may be nothing.
+    If it has a code or a call, or was cut, `for_readers` is what a saved page says instead, which may be nothing.
+    A link is a web address, or "#" and the `anchor` of an entry.
     """
 
     text: str
@@ -62,18 +63,25 @@ class DisplayTable(NamedTuple):
         rows: Its rows, or the first of them.
         groups: The heading of each row's group, if the rows are grouped.
         total: The number of rows, if they are not all in `rows`.
-        style: "labelled" has a label and a value in each row. "calendar" is centred, and keeps its empty columns.
+        style: "labelled" has a label and a value in each row. "calendar" is centred, and "printed" is a paper's own
+            table. Both keep their empty columns.
+        figures: The indexes of a printed table's columns of figures.
+        totals: The indexes of its rows of totals.
+        is_whole: Whether all its rows are shown, however many there are.
     """
 
     heading: tuple[str, ...]
     rows: Sequence[Sequence[Cell]]
     groups: Sequence[str | None] = ()
     total: int = 0
-    style: Literal["", "labelled", "calendar"] = ""
+    style: Literal["", "labelled", "calendar", "printed"] = ""
+    figures: Sequence[int] = ()
+    totals: Sequence[int] = ()
+    is_whole: bool = False
 
     def trimmed(self, max_rows: int | None = MAX_ROWS) -> DisplayTable:
         """The first rows, without the columns that are empty in them."""
-        rows = self.rows[:max_rows]
+        rows = self.rows if self.is_whole else self.rows[:max_rows]
         columns = enumerate(zip(*rows, strict=True))
         kept = [index for index, column in columns if any(column) or self.style]
         heading = tuple(self.heading[index] for index in kept) if self.heading else ()
@@ -236,6 +244,7 @@ class Entry(NamedTuple):
             "member" has a member's side or part in its margin, in bold.
             "routine" is ruled too, but several in a row are folded into one paragraph of their titles.
         full_text: The printed text, to which its title unfolds. Text prints only the title of this part.
+        anchor: The name by which a link in the same view refers to it.
     """
 
     title: str | Line
@@ -245,6 +254,7 @@ class Entry(NamedTuple):
     note: str | Tally | None = None
     style: Literal["", "ruled", "routine", "nested", "leaf", "stop", "decided", "member"] = ""
     full_text: DisplayPart | None = None
+    anchor: str = ""
 
     @property
     def title_line(self) -> Line:
@@ -260,6 +270,7 @@ class DisplayPart(NamedTuple):
         body: Its lines, tables and parts. None stands for one that it lacks.
         summary: What text shows of it when it is folded or has no title; None for the whole body.
         is_folded: Whether a notebook shows only its title, until that is clicked.
+        is_open_on_page: Whether a saved page shows it unfolded all the same.
         is_section: Whether its title is a subheading, which cannot be clicked.
         note: A count or a page, beside the title.
         call: The code that gives whatever is left out of it for lack of space.
@@ -273,6 +284,7 @@ class DisplayPart(NamedTuple):
     body: Sequence[Content]
     summary: Sequence[Content] | None = None
     is_folded: bool = False
+    is_open_on_page: bool = False
     is_section: bool = False
     note: str = ""
     call: str = ""
@@ -331,6 +343,11 @@ def for_programmers(part: DisplayPart | None) -> DisplayPart | None:
     return part and part._replace(audience="programmer")
 
 
+def only_on_page(*body: Content) -> DisplayPart:
+    """Some content that only a saved page has."""
+    return DisplayPart("", body, audience="reader")
+
+
 def section(title: str, body: Sequence[Content], note: str = "") -> DisplayPart | None:
     """A part under a subheading; None if it would be empty."""
     return None if all(map(is_empty, body)) else DisplayPart(title, body, is_section=True, note=note)
@@ -345,8 +362,10 @@ def text_of(cell: Cell) -> str:
     """The text of a cell, with a line for each entry of a list."""
     if isinstance(cell, list):
         return "\n".join(filter(None, map(text_of, cell)))
-    if isinstance(cell, Line) and cell.link:
+    if isinstance(cell, Line) and cell.link and not cell.link.startswith("#"):
         return f"{cell.text}, {cell.link}"
+    if isinstance(cell, ColouredCell):
+        return cell.text or f"({cell.colour})"
     return cell.text if isinstance(cell, tuple) else cell or ""
 
 

@@ -4,7 +4,7 @@ import datetime as dt
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from agendaparse.display.view import Line
+from agendaparse.display.view import Line, shortened
 from agendaparse.models import (
     Attendance,
     AttendanceStatus,
@@ -12,11 +12,12 @@ from agendaparse.models import (
     Declaration,
     Diagnostic,
     Meeting,
+    RagRow,
     RagTable,
     Table,
     Where,
 )
-from agendaparse.models.citation import Citation, describe_pages
+from agendaparse.models.citation import Citation
 from agendaparse.models.common import Record
 from agendaparse.models.context.parents import origin_of, warning_codes
 from agendaparse.models.navigation import file_name
@@ -28,6 +29,7 @@ ATTENDED: dict[AttendanceStatus, str] = {
 }  # fmt: skip
 DECISIONS = {"resolved": "RESOLVED", "recommended": "RECOMMENDED", "noted": "NOTED"}
 _WITHOUT_CUE = {"resolved": "Decided", "recommended": "Recommended", "noted": "Noted"}
+FROM_PICTURE = "read from a picture"
 WITHDREW = {True: "left the room", False: "stayed", None: None}
 
 
@@ -177,37 +179,58 @@ def cited(where: Iterable[Where]) -> str:
 
 
 def cited_table(table: Table | RagTable) -> str:
-    """The first page of a table, and whether its figures depend on OCR."""
-    return joined((cited(table.where), "read from a picture" if table.from_picture else None))
+    """The pages of a table, and whether its figures depend on OCR."""
+    return joined((cited_range(table.where), table.from_picture and FROM_PICTURE))
+
+
+def cited_row(row: RagRow) -> str:
+    """The same for a row of a RAG table in a pack."""
+    return joined((cited(row.where), origin_of(row).from_picture and FROM_PICTURE))
 
 
 def cited_range(where: Iterable[Where]) -> str:
     """All the pages of some evidence, as "pp. 5–6" or "PDF pp. 7–8". A single page or a text file is as in `cited`."""
     places = list(where)
-    paged = [place for place in places if place.page and not place.lines and place.file == places[0].file]
-    if len({place.page for place in paged}) < 2:
+    labels = {
+        place.page: place.label for place in places if place.page and not place.lines and place.file == places[0].file
+    }
+    if len(labels) < 2:
         return cited(places)
-    first, *_, last = sorted(paged, key=lambda place: place.page or 0)
-    in_pdf = f"PDF\u00a0pp.\u00a0{first.page}–{last.page}"
-    if not (first.label and last.label):
-        return in_pdf
-    printed = f"pp.\u00a0{first.label}–{last.label}"
-    return printed if (first.label, last.label) == (str(first.page), str(last.page)) else f"{printed} ({in_pdf})"
+    return _pages_name({page: labels[page] for page in (min(labels), max(labels))}, "–")
 
 
 def citation_line(cited: Citation) -> Line:
     """A citation to display, as a link if the document has a URL."""
-    return Line(str(replace(cited, url=None)), "faint", cited.link)
+    return pages_line([cited])
 
 
 def pages_line(citations: Sequence[Citation]) -> Line:
-    """The first of some citations, with the other pages that they cite in its file: "pack.pdf, PDF pages 6, 7, 9"."""
+    """The first of some citations, with the other pages that they cite in its file: "pack.pdf, PDF pp. 6, 7, 9"."""
     first = citations[0]
     in_file = (cited for cited in citations if (cited.pack, cited.page_file) == (first.pack, first.page_file))
     labels = {cited.page: cited.label for cited in in_file if cited.page}
     if len(labels) < 2:
-        return citation_line(first)
-    return Line(f"{replace(first, page=None, url=None)}, {describe_pages(labels)}", "faint", first.link)
+        place = page_name(first.page, first.label, first.lines[0] if first.lines else None)
+    else:
+        place = _pages_name(labels, ", ")
+    file = str(replace(first, page=None, lines=None, url=None))
+    return Line(f"{file}, {place}" if place else file, "faint", first.link)
+
+
+def _pages_name(labels: Mapping[int, str | None], separator: str) -> str:
+    """Cite several PDF pages as `page_name` cites one. They have their printed numbers if all have one."""
+    pages = sorted(labels)
+    numbers = separator.join(map(str, pages))
+    in_pdf = f"PDF\u00a0pp.\u00a0{numbers}"
+    if not all(labels.values()):
+        return in_pdf
+    printed = separator.join(str(labels[page]) for page in pages)
+    return f"pp.\u00a0{printed}" if printed == numbers else f"pp.\u00a0{printed} ({in_pdf})"
+
+
+def commentary_line(commentary: str | None) -> Line:
+    """The commentary of an indicator. Only a saved page has all of a long one."""
+    return Line(shortened(commentary), for_readers=commentary)
 
 
 def without_pipes(excerpt: str) -> str:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from agendaparse.models.common import Record, Where, layout_page, line_span
 from agendaparse.models.context.parents import origin_of
 from agendaparse.models.minutes import Minutes
+from agendaparse.models.overlap import may_overlap
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
 from agendaparse.models.section import Section
@@ -175,6 +176,11 @@ def meeting_date(pack: AgendaPack) -> dt.date | None:
 def file_of(record: Record) -> str | None:
     """The file that a record of a merged pack is from; None in a pack of one file."""
     return record.where[0].file if record.where else None
+
+
+def is_within(record: Record, paper: Record) -> bool:
+    """Whether a record is printed among the lines of a paper, or may be."""
+    return file_of(record) == file_of(paper) and may_overlap(record.where[:1], paper.where)
 
 
 def file_name(record: Record) -> str | None:

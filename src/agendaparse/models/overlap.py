@@ -4,6 +4,9 @@ from collections.abc import Sequence
 
 from agendaparse.models.common import Where
 
+type Position = tuple[int, float]
+"""A PDF page and the distance from its top, or 0 and a line."""
+
 
 def may_overlap(evidence: Sequence[Where], others: Sequence[Where]) -> bool:
     """Whether two records may cite the same line. They may if the source has neither boxes nor lines."""
@@ -21,8 +24,13 @@ def may_share_line(where: Where, other: Where) -> bool:
     return True
 
 
-def reading_position(where: Where) -> tuple[int, float]:
+def reading_position(where: Where) -> Position:
     """A key that sorts the places of one file in reading order."""
     if where.lines:
         return 0, where.lines[0]
     return where.page or 0, where.bbox[1] if where.bbox else 0
+
+
+def start_of(evidence: Sequence[Where]) -> Position | None:
+    """The position at which some evidence starts; None if it has neither a box nor lines."""
+    return reading_position(evidence[0]) if evidence and (evidence[0].bbox or evidence[0].lines) else None

@@ -23,7 +23,7 @@ from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.display.page import page_view
 from agendaparse.display.results import parts_view, view_of, view_of_several
 from agendaparse.display.view import MAX_ROWS, DisplayPart, DisplayTable, Line, not_shown, shortened, status_cell
-from agendaparse.display.wording import citation_line, in_pounds, joined, short_date
+from agendaparse.display.wording import citation_line, commentary_line, in_pounds, joined, short_date
 from agendaparse.models.rag import RagStatus
 from agendaparse.tabular.field_columns import one_line
 from agendaparse.tabular.frames import frame_cells
@@ -34,7 +34,7 @@ __all__ = ["archive_view", "public"]
 PREVIEW_ROWS = 10  # of a table
 PREVIEW_COLUMNS = 5  # besides `_ALWAYS_SHOWN`
 PREVIEW_CHARS = 160  # of a cell
-_ALWAYS_SHOWN = ("payee", "meeting_date", "committee", "file", "page", "first_line")
+_ALWAYS_SHOWN = ("payee", "meeting_date", "committee", "file", "page", "first_line", "from_picture")
 
 
 view_of.register(ArchivedMeeting, meeting_view)
@@ -96,8 +96,9 @@ def _table(table: TableReader) -> DisplayPart:
         return DisplayPart(title, [omission, all_columns])
     first = _first_rows(table)
     content = [name for name in first[0] if not name.endswith("needs_review")]
-    if "exempt" in content and not any(row["exempt"] for row in first):  # it would take the place of a fuller column
-        content.remove("exempt")
+    for flag in ("exempt", "from_picture"):
+        if flag in content and not any(row[flag] for row in first):  # it would take the place of a fuller column
+            content.remove(flag)
     filled = [name for name in content if any(row[name] not in (None, "") for row in first)]
     names = [name for index, name in enumerate(filled) if index < PREVIEW_COLUMNS or name in _ALWAYS_SHOWN]
     rows = [[_preview_cell(name, row[name]) for name in names] for row in first]
@@ -139,7 +140,7 @@ def _points_table(points: Sequence[RagPoint]) -> DisplayTable:
         (
             str(point.date or ""), point.period, status_cell(cast("RagStatus | None", point.status)),
             status_cell(cast("RagStatus", point.previous_status)) if point.previous_status else None,
-            point.actual, point.target, [Line(shortened(point.commentary)), citation_line(point.citation)],
+            point.actual, point.target, [commentary_line(point.commentary), citation_line(point.citation)],
         )
         for point in points
     ]  # fmt: skip

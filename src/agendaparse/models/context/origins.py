@@ -13,7 +13,7 @@ from agendaparse.diagnostics import CATALOGUE
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.context.exempt_parts import mark_parts
 from agendaparse.models.context.mentions import mentions_by_record
-from agendaparse.models.context.paper_text import PaperText
+from agendaparse.models.context.paper_text import PaperText, ReportLayout
 from agendaparse.models.context.parents import (
     Mentions,
     Origin,
@@ -24,6 +24,7 @@ from agendaparse.models.context.parents import (
     in_minute,
     minute_of,
     origin_of,
+    set_layout,
     set_origin,
 )
 from agendaparse.models.diagnostic import Diagnostic
@@ -32,7 +33,7 @@ from agendaparse.models.meeting import Meeting
 from agendaparse.models.methods import deferred
 from agendaparse.models.minute_links import in_item, position_of
 from agendaparse.models.minutes import MinuteItem, Minutes, Motion, Resolution, Vote
-from agendaparse.models.navigation import SectionIndex, file_of, meeting_date
+from agendaparse.models.navigation import SectionIndex, file_of, is_within, meeting_date
 from agendaparse.models.rag import RagRow, RagTable
 from agendaparse.models.report import Recommendation, Report
 from agendaparse.models.section import FRONT_KINDS, Section
@@ -116,6 +117,7 @@ def pass_on_origins(pack: AgendaPack) -> None:
         return _for_paper(paper, later if has_later_pack and _is_in_later_pack(paper, sections) else own)
 
     mentions = mentions_by_record(pack, origin_of_paper)
+    rag_tables = group_by(_records(pack, "rag_tables"), lambda table: table.report)
     for name in _LISTS_OF_PACK:
         placed = []
         for index, record in enumerate(_records(pack, name)):
@@ -126,7 +128,16 @@ def pass_on_origins(pack: AgendaPack) -> None:
             if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
                 paper = PaperText(section.blocks or ())
             placed.append(_with_origin(record, origin, paper, mentions))
+            if paper and isinstance(record, Report):
+                _add_layout(placed[-1], paper, rag_tables[record.title])
         _set_if_changed(pack, name, placed)
+
+
+def _add_layout(report: Report, paper: PaperText, rag_tables: Sequence[RagTable]) -> None:
+    own = (table for table in rag_tables if not table.in_exempt_section and is_within(table, report))
+    rated = [row.where for table in own for row in _records(table, "rows")[:1]]  # a table's own may start at a heading
+    if report.tables or rated:
+        set_layout(report, ReportLayout(paper.positions(), rated))
 
 
 def _has_exempt_text(pack: AgendaPack) -> bool:
@@ -283,7 +294,11 @@ def _inside(record: WithParent, origin: Origin) -> Origin:
     where = values.get("where") or origin.parent_where
     is_exempt = origin.is_exempt or _is_exempt(record)
     return origin._replace(
-        parent_type=type(record).__name__, parent_title=values.get("title"), parent_where=where, is_exempt=is_exempt
+        parent_type=type(record).__name__,
+        parent_title=values.get("title"),
+        parent_where=where,
+        is_exempt=is_exempt,
+        from_picture=origin.from_picture or bool(values.get("from_picture")),
     )
 
 

@@ -13,9 +13,11 @@ from operator import add
 from typing import TYPE_CHECKING, Final, NamedTuple
 from zlib import crc32
 
-from agendaparse.models.overlap import may_share_line
+from agendaparse.models.overlap import Position, may_share_line, start_of
+from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
+    from agendaparse.models.common import Where
     from agendaparse.models.section import SectionBlock
     from agendaparse.models.table import Table
 
@@ -35,6 +37,24 @@ class LineStart(NamedTuple):
 
 LineStarts = Mapping[int, Sequence[LineStart]]
 """The starts in each text that has several lines, by the `checksum` of the text. So an edited text has none."""
+
+
+class ReportLayout(NamedTuple):
+    """What a view needs to put a report's tables among its texts.
+
+    Attributes:
+        positions: The sorted positions of the blocks and rows with each `opening_checksum`. Only its paper has those of
+            the lines of a long text, and the order of a file that has no pages, such as a Word file.
+        rag_tables: The evidence of the first row of each RAG table in it. Those are records of the pack.
+    """
+
+    positions: Mapping[int, Sequence[Position]] = {}
+    rag_tables: Sequence[Sequence[Where]] = ()
+
+
+def opening_checksum(cells: Sequence[str]) -> int:
+    """A number that identifies a block or a row by its first words."""
+    return checksum(_row_text(cells)[:OPENING_CHARS])
 
 
 def checksum(text: str) -> int:
@@ -75,6 +95,15 @@ class PaperText:
             if starts:
                 found[checksum(text)] = tuple(starts)
         return found
+
+    def positions(self) -> dict[int, list[Position]]:
+        """The `positions` of a `ReportLayout`. Where the evidence gives none, the lines are counted."""
+        placed = sorted(
+            (opening_checksum([line]), start_of(block.where) or (0, index))
+            for index, (block, line) in enumerate(zip(self._blocks, self._lines, strict=True))
+            if line
+        )
+        return group_pairs(placed)
 
     def _starts_of_blocks(self, text: str) -> Iterable[LineStart]:
         if (place := self._find(text)) is not None:

@@ -16,7 +16,7 @@ from agendaparse.models.methods import deferred
 
 if TYPE_CHECKING:
     from agendaparse.models.common import Where
-    from agendaparse.models.context.paper_text import LineStarts
+    from agendaparse.models.context.paper_text import LineStarts, ReportLayout
     from agendaparse.models.diagnostic import Diagnostic
 
 
@@ -25,6 +25,7 @@ WordingSource = Literal["original", "decision"]
 
 _ORIGIN = "_origin"
 _LINE_STARTS = "_line_starts"
+_LAYOUT = "_layout"
 
 
 class ParentMinute(NamedTuple):
@@ -89,6 +90,7 @@ class Origin(NamedTuple):
         namesakes: For a person, the names with their surname in the attendance or the membership, if there are several.
         mentions: For a record that names people, those of each surname that its pack spells in several ways.
         is_exempt: Whether the record around it is exempt, even in part. For a diagnostic, whether any of its pack is.
+        from_picture: Whether OCR read the table around it from a picture.
     """
 
     sha256: str | None = None
@@ -108,6 +110,7 @@ class Origin(NamedTuple):
     namesakes: tuple[str, ...] = ()
     mentions: Mentions = ()
     is_exempt: bool = False
+    from_picture: bool = False
 
     @property
     def is_in_pack(self) -> bool:
@@ -121,7 +124,7 @@ _NO_ORIGIN: Final = Origin()
 class WithParent(Model):
     """A record that keeps its origin when it is copied or pickled."""
 
-    __slots__ = (_LINE_STARTS, _ORIGIN)  # so that `vars(record)` has only the fields
+    __slots__ = (_LAYOUT, _LINE_STARTS, _ORIGIN)  # so that `vars(record)` has only the fields
 
     def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
         """Copy the record. If it is changed, the records in it forget its old values."""
@@ -181,6 +184,17 @@ def add_line_starts(record: WithParent, starts: LineStarts) -> None:
     """Add to the starts that a record has, because it may also be in a pack that has more of its paper."""
     if starts:
         object.__setattr__(record, _LINE_STARTS, {**line_starts_of(record), **starts})
+
+
+def layout_of(report: object) -> ReportLayout | None:
+    """The layout of a report; None if it has no tables, or was never in a pack with its text."""
+    layout: ReportLayout | None = _slot(report, _LAYOUT)
+    return layout
+
+
+def set_layout(report: WithParent, layout: ReportLayout) -> None:
+    """Set the layout of a report."""
+    object.__setattr__(report, _LAYOUT, layout)
 
 
 def minute_of(record: object) -> ParentMinute:
