@@ -37,6 +37,13 @@ def test_a_clause_that_an_amendment_added_is_a_departure(tmp_path):
     assert all(words in item for words in ("Approve the hire", "Approves the hire", "Minutes: Minutes.md"))
 
 
+def test_a_departure_links_to_its_minute(tmp_path):
+    page = html.fromstring(meeting_of(tmp_path, AMENDED).to_html())
+    (link,) = page.iter("a")
+    assert "Requires a public meeting" in page.get_element_by_id(link.get("href").removeprefix("#")).text_content()
+    assert "Nothing was compared" not in page.text_content()
+
+
 def test_clauses_without_a_verdict_are_counted(tmp_path):
     meeting = meeting_of(tmp_path, UNCLEAR)
     assert "Recommended clauses: 2 without a verdict Pier: no verdict on 2 of 2 clauses." in text_of(meeting)

@@ -1,13 +1,14 @@
 """The view of a meeting in an archive: its minutes or else its briefing, and its papers."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.archive.displays.motions import parties_of
+from agendaparse.archive.query.clause_verdicts import JudgedItem
 from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.meeting_records import CitedMinutes
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.private_items import items_with_private_titles
-from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.display import minutes_views
 from agendaparse.display.briefing import briefing, left_out
 from agendaparse.display.public import all_public, public
@@ -23,9 +24,9 @@ from agendaparse.display.view import (
     Line,
     Tally,
     fold,
-    is_empty,
     labelled,
     not_shown,
+    only_on_page,
 )
 from agendaparse.display.wording import body_name, citation_line, counted, joined, long_date, page_name, short_date
 from agendaparse.errors import SourceError
@@ -36,9 +37,10 @@ from agendaparse.models.citation import Citation
 
 def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> DisplayPart:
     """The view of a meeting. If it has minutes, only the results that have them are opened."""
+    sets: Sequence[CitedMinutes] = ()
     try:
-        if meeting._sets_of_minutes:
-            body = _minutes(meeting, meeting._sets_of_minutes if with_exempt else _public_sets(meeting))
+        if sets := meeting._sets_of_minutes if with_exempt else list(_public_sets(meeting)):
+            body = _minutes(meeting, sets)
         else:
             body = _briefing(meeting, meeting._papers if with_exempt else public(meeting._papers))
     except SourceError as error:
@@ -49,8 +51,8 @@ def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> Displ
     if len(body) == 1 and isinstance(body[0], DisplayPart):
         body = list(body[0].body)
     after_heading = 1 if isinstance(body[0], Heading) else 0
-    verdicts = meeting_verdicts([ItemVerdicts(item.title, item.verdicts, item.added) for item in judged])
-    body[after_heading:after_heading] = [content for content in verdicts if not is_empty(content)]
+    verdicts = [*meeting_verdicts(_with_minutes(meeting, judged, sets)), _why_not_compared(meeting) if sets else None]
+    body[after_heading:after_heading] = verdicts
     messages = [row["message"] for row in meeting._conflicts]
     lacks_verdicts = len(judged) < len(meeting._judged_items)  # the exempt report may be a later meeting's paper
     is_cut = not with_exempt and (lacks_verdicts or _has_exempt_text(meeting))
@@ -60,6 +62,44 @@ def meeting_view(meeting: ArchivedMeeting, *, with_exempt: bool = True) -> Displ
     files = _papers(meeting) if with_exempt else None  # the name of an exempt file may say too much
     view = DisplayPart(title, [*body, *conflicts, files], call="meeting.tables")
     return with_notice(view) if is_cut else view
+
+
+def _with_minutes(
+    meeting: ArchivedMeeting, judged: Sequence[JudgedItem], sets: Sequence[CitedMinutes]
+) -> list[ItemVerdicts]:
+    """The verdicts on each item, with its first minute among those that are shown."""
+    if not judged:
+        return []
+    shown = {
+        (source.pack, item.number, item.title): (item, _anchor(paper, index))
+        for paper, (minutes, source) in enumerate(sets)
+        for index, item in enumerate(minutes.items)
+    }
+    taken_with = {row["id"]: row["taken_with"] for row in meeting.tables["items"].rows("id", "taken_with")}
+    rows = grouped(meeting.tables["minutes"].rows("item_id", "pack", "number", "title"), "item_id")
+    verdicts = []
+    for item in judged:
+        keys = (
+            (row["pack"], row["number"], row["title"]) for row in rows[taken_with.get(item.item_id) or item.item_id]
+        )
+        minute, anchor = next((shown[key] for key in keys if key in shown), (None, ""))
+        verdicts.append(ItemVerdicts(item.title, item.verdicts, item.added, minute, anchor))
+    return verdicts
+
+
+def _anchor(paper: int, index: int) -> str:
+    return f"minute-{paper + 1}-{index + 1}"
+
+
+def _why_not_compared(meeting: ArchivedMeeting) -> DisplayPart | None:
+    """Without this, a page that lists no departures would seem to say that all went as recommended."""
+    if meeting._judged_items:
+        return None
+    if len(meeting.tables["reports"]):
+        reason = "no recommendation was read in its reports"
+    else:
+        reason = "the archive has no reports for this meeting"
+    return only_on_page(Line(f"Nothing was compared with what officers recommended, because {reason}.", "flagged"))
 
 
 def _has_exempt_text(meeting: ArchivedMeeting) -> bool:
@@ -85,9 +125,9 @@ def _minutes(meeting: ArchivedMeeting, sets: Iterable[CitedMinutes]) -> list[Con
     parts = [
         minutes_views.meeting_view(
             minutes, council=meeting.council, committee=meeting.committee, date=meeting.date,
-            footer=[citation_line(source)],
+            footer=[citation_line(source)], anchors=[_anchor(paper, index) for index in range(len(minutes.items))],
         )._replace(title="")
-        for minutes, source in sets
+        for paper, (minutes, source) in enumerate(sets)
     ]  # fmt: skip
     parties = parties_of(meeting.tables["people"])
     return [_with_parties(part, parties) for part in parts]

@@ -32,6 +32,7 @@ from agendaparse.display.view import (
     fold,
     not_shown,
     section,
+    shortened,
 )
 from agendaparse.display.wording import (
     ATTENDED,
@@ -50,6 +51,7 @@ from agendaparse.errors import SourceError
 from agendaparse.matching.people.mentions import Mention
 
 MAX_MARKS: Final = 30  # of the latest meetings of one body
+MAX_NAMES_CHARS: Final = 80  # in the heading of a list of people
 MAX_ABSENCES: Final = 12  # whose dates are given, for one body
 
 _NO_OUTCOME: Final = "no outcome was read"
@@ -80,7 +82,13 @@ def people_view(people: Sequence[ArchivedPerson]) -> DisplayPart:
     )
     entries = [_brief_entry(index, person) for index, person in enumerate(people[:MAX_ROWS])]
     printed = [*entries, not_shown(len(people) - MAX_ROWS, "row"), why_apart, advice]  # the table is too wide for text
-    return DisplayPart("", [DisplayTable(heading, rows), why_apart, advice], printed)
+    return DisplayPart("", [_people_heading(people), DisplayTable(heading, rows), why_apart, advice], printed)
+
+
+def _people_heading(people: Sequence[ArchivedPerson]) -> Heading:
+    councils = {person.council for person in people}
+    names = shortened(", ".join(dict.fromkeys(person.name for person in people)), MAX_NAMES_CHARS)
+    return Heading((councils.pop() or "") if len(councils) == 1 else "", f"{counted(len(people), 'person')}: {names}")
 
 
 def warning_about_name(warning: str) -> Line:

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from agendaparse.display.view import MAX_SHORT_CHARS, Content, DisplayPart
+from agendaparse.display.view import MAX_SHORT_CHARS, Content, DisplayPart, for_programmers, only_on_page
 from agendaparse.display.wording import pages_line
 from agendaparse.models.citation import Citation
 
@@ -25,4 +25,5 @@ class Sources:
             return line
         place = line.text.removeprefix(name)
         printed = line._replace(text=f"Same file{place}") if is_repeated else line
-        return DisplayPart("", [DisplayPart(f"Source{place}", [line]).folded()], [printed])
+        folded = for_programmers(DisplayPart(f"Source{place}", [line]).folded())
+        return DisplayPart("", [folded, only_on_page(line)], [printed])

@@ -26,6 +26,7 @@ from agendaparse.display.view import (
     fold,
     for_programmers,
     not_shown,
+    only_on_page,
     section,
     shortened,
 )
@@ -44,7 +45,9 @@ from agendaparse.errors import SourceError
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.matching.titles import terms_of
 from agendaparse.models import AgendaPack, Recommendation, Resolution, Where
+from agendaparse.models.citation import Citation
 from agendaparse.models.overlap import reading_position
+from agendaparse.utils.grouping import group_consecutive
 
 SHOWN_LINES: Final = 4  # of a decision, or of a recommendation that is still open
 MAX_PASSAGE_CHARS: Final = 1000  # of a mention or an interest
@@ -180,6 +183,7 @@ class _Entries:
         self._packs: dict[str, AgendaPack] = {}
         self._unminuted: set[str] = set()
         self._messages: dict[str, dict[str, str]] = {}
+        self._paper_titles: dict[Citation, str] = {}
         sourced = [(event, source) for item in items for event in item if (source := event._source())]
         for _, (*same,) in groupby(sourced, key=lambda pair: id(pair[1].tables)):
             tables = same[0][1].tables
@@ -187,11 +191,13 @@ class _Entries:
                 _motion_id(source.row).rpartition("/motions/")[0] for event, source in same if event.kind == "vote"
             }
             rows = [source.row for event, source in same if event.kind == "item"]
+            passages = [event.citation for event, _ in same if event.kind == "mention"]
             flagged = (row["minute"] for row in rows if row.get("warning_codes") and row["minute"])
             with suppress(SourceError):  # the archive has been rewritten or damaged; the events have all the words
                 self._motions |= motion_summaries(tables, voted, with_names=True)
                 self._unminuted |= _unminuted_meetings(tables, rows)
                 self._messages |= warning_messages(tables, flagged)
+                self._paper_titles |= _paper_titles(tables, passages)
                 self._open_packs(tables, [event for event, _ in reversed(same)])
 
     def _open_packs(self, tables: Tables, events: Sequence[TimelineEvent]) -> None:
@@ -257,20 +263,33 @@ class _Entries:
     def _all_steps(self, item: _Item, sources: Sources) -> Iterator[Content]:
         """Every step, each with its citation where that changes."""
         steps = [event for event in item if event.kind != "item"]
-        for cited, events in groupby(steps or item, key=lambda event: event.citation):
+        for cited, (*events,) in groupby(steps or item, key=lambda event: event.citation):
             yield from (self._step(event, item) for event in events if event.kind != "item")
-            yield sources.cite([cited])
+            yield self._paper_line(cited) if events[0].kind == "mention" else sources.cite([cited])
 
     def _main_steps(self, item: _Item, sources: Sources, *, is_decided: bool) -> Iterator[Content]:
-        """The reports in a fold, the other steps, and their pages in each file."""
+        """The reports in a fold, and the other steps. A source follows each passage, and the business of each file."""
         reports = self._reports(item, is_decided=is_decided)
         folded = {"item", "report", "recommendation"} if reports and is_decided else {"item", "report"}
         steps = [event for event in item if event.kind not in folded]
         yield reports
-        yield from (self._step(event, item) for event in steps)
-        business_first = sorted(steps, key=lambda event: event.kind == "interest")  # which are declared earlier
-        for first, *others in grouped(business_first or item[:1], lambda event: event.citation.pack).values():
-            yield sources.cite([first.citation, *(event.citation for event in others if event.kind != "interest")])
+        if not steps:
+            yield sources.cite([item[0].citation])
+        for run in group_consecutive(steps, _shares_source):
+            yield from (self._step(event, item) for event in run)
+            if run[0].kind == "mention":
+                yield self._paper_line(run[0].citation)
+            else:
+                business = [event for event in run if event.kind != "interest"]  # which is declared earlier
+                yield sources.cite([event.citation for event in business or run[:1]])
+
+    def _paper_line(self, cited: Citation) -> Line:
+        """The source of a passage, which is never folded. The words may be an opposition's or an objector's."""
+        line = citation_line(cited)
+        title = self._paper_titles.get(cited)
+        if contains_wording(line.text, title):
+            return line
+        return line._replace(text=f"{shortened(title, MAX_TITLE_CHARS)} · {line.text}")
 
     def _reports(self, item: _Item, *, is_decided: bool) -> DisplayPart | None:
         """The reports and, if a decision follows, their recommendations."""
@@ -340,8 +359,34 @@ class _Entries:
         is_only_vote = sum(other.kind == "vote" for other in item) == 1
         if is_repeated and is_only_vote and motion.kind != MOTION_KINDS["amendment"]:
             return motion.tally
-        wording = [] if is_repeated else [Line(motion.gist)]
+        wording = [] if is_repeated else [Line(motion.gist), _whole_wording(motion)]
         return Entry(motion.kind, wording, detail="" if motion.wording else NO_WORDING, note=motion.tally)
+
+
+def _whole_wording(motion: MotionSummary) -> DisplayPart | None:
+    """For a saved page, the wording of a motion that its gist cuts short."""
+    return None if motion.wording in motion.gist else only_on_page(fold("In full", [Line(motion.wording)]))
+
+
+def _shares_source(run: Sequence[TimelineEvent], event: TimelineEvent) -> bool:
+    return "mention" not in (run[0].kind, event.kind) and run[0].citation.pack == event.citation.pack
+
+
+def _paper_titles(tables: Tables, citations: Sequence[Citation]) -> dict[Citation, str]:
+    """The title of the paper at each citation, in a file that has several. Two papers may share a page."""
+    if not citations:
+        return {}
+    wanted = tables["all_sections"].filter(is_in("pack", {cited.pack for cited in citations}))
+    by_pack = grouped(wanted.rows("pack", "title", "first_page", "last_page", "exempt"), "pack")
+    titles = {}
+    for cited in citations:
+        papers = by_pack[cited.pack]
+        on_page = [
+            row for row in papers if cited.page and (row["first_page"] or 0) <= cited.page <= (row["last_page"] or 0)
+        ]
+        if len(papers) > 1 and len(on_page) == 1 and not on_page[0]["exempt"] and not cited.page_file:
+            titles[cited] = on_page[0]["title"] or ""
+    return titles
 
 
 def _unminuted_meetings(tables: Tables, rows: Iterable[Row]) -> set[str]:

@@ -8,13 +8,14 @@ from functools import cached_property
 from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple, Self
 
-from agendaparse.archive.query.search.hit_views import hit_view, hits_view, items_view, results_view
+from agendaparse.archive.query.search.hit_views import hit_view, hits_view, items_view, results_page, results_view
 from agendaparse.archive.query.search.index import item_key
-from agendaparse.archive.query.search.scope import Searched
+from agendaparse.archive.query.search.scope import Filters, Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.public import all_public, public
 from agendaparse.display.view import DisplayPart
+from agendaparse.matching.titles import term_counts, terms_of
 from agendaparse.models.citation import Citation
 from agendaparse.models.lists import RecordList, RecordTuple, Result
 from agendaparse.utils.grouping import group_pairs
@@ -160,6 +161,8 @@ class SearchResults(RecordList[Hit]):
     suggestion: str | None = None
     searched: Searched | None = None
     query: Query = Query()
+    _words: str | None = None  # as typed, for a saved page
+    _filters: Filters = Filters()
     _type_if_empty = Hit
 
     def __init__(self, hits: Iterable[Hit] = (), items: Sequence[str] = ()) -> None:
@@ -182,6 +185,9 @@ class SearchResults(RecordList[Hit]):
 
     def _view(self) -> DisplayPart:
         return results_view(self)
+
+    def _whole_view(self) -> DisplayPart:
+        return results_page(self)
 
     @cached_property
     def near(self) -> RecordList[Hit]:
@@ -214,4 +220,15 @@ def _public_results(found: SearchResults) -> SearchResults | None:
     shown = SearchResults(hits)
     shown.more = found.more
     shown.near = RecordList.of(Hit, near)
+    shown._words = None if _has_private_word(found) else found._words
+    shown._filters = found._filters
     return shown
+
+
+def _has_private_word(found: SearchResults) -> bool:
+    """Whether a word that was typed is in an exempt hit and in no other. Even a name may say too much."""
+    typed = terms_of(found._words)
+    in_hits: dict[bool, set[str]] = {True: set(), False: set()}
+    for hit in (*found, *found.near):
+        in_hits[hit.exempt] |= typed.intersection(term_counts(f"{hit.title or ''} {hit.text}"))
+    return bool(in_hits[True] - in_hits[False])

@@ -63,7 +63,7 @@ class Searcher(SearchIndex):
         key = filters, self.db.execute("select * from chunks").fetchall()  # another process may rebuild the index
         if self._last is None or self._last[0] != key:
             self._last = key, _ArchiveScope(self, filters)
-        return Search(self._last[1], words, filters.kind)
+        return Search(self._last[1], words, filters)
 
 
 class _ArchiveScope:

@@ -13,7 +13,7 @@ from agendaparse.archive.query.search.hits import SearchResults
 from agendaparse.archive.query.search.index import index_rows
 from agendaparse.archive.query.search.index_file import make_tables
 from agendaparse.archive.query.search.ranking import Search, check_kind
-from agendaparse.archive.query.search.scope import Searched, SearchedItem
+from agendaparse.archive.query.search.scope import Filters, Searched, SearchedItem
 from agendaparse.archive.query.search.tokens import Tokenizer
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.errors import UsageError
@@ -38,7 +38,7 @@ def search_pack(pack: AgendaPack, words: str, kind: str | None, limit: float | N
         if scope is None:
             scope = _PackScope(pack)
             object.__setattr__(pack, "_search_scope", scope)
-        return Search(scope, words, kind).results(limit, near=True)
+        return Search(scope, words, Filters(kind=kind)).results(limit, near=True)
 
 
 class _PackScope:

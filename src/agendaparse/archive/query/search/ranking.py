@@ -10,7 +10,7 @@ from typing import Final
 
 from agendaparse.archive.query.search.hit_fields import HitMaker
 from agendaparse.archive.query.search.hits import SearchResults
-from agendaparse.archive.query.search.scope import Match, Scope
+from agendaparse.archive.query.search.scope import Filters, Match, Scope
 from agendaparse.archive.query.search.terms import Query, Term, parse_query
 from agendaparse.archive.query.search.tokens import any_form, find_words, is_irregular_verb
 from agendaparse.archive.query.search.vocabulary import Vocabulary, any_of, close_together
@@ -37,11 +37,12 @@ def check_kind(kind: str | None) -> None:
 class Search:
     """One query over a scope."""
 
-    def __init__(self, scope: Scope, words: str, kind: str | None) -> None:
-        """Analyse the words. `kind` limits the search to one kind of text."""
+    def __init__(self, scope: Scope, words: str, filters: Filters) -> None:
+        """Analyse the words. The scope has applied the filters, other than `kind`."""
         self._scope = scope
         self._words = words
-        self._kind = kind
+        self._filters = filters
+        self._kind = filters.kind
         self._vocabulary = Vocabulary(scope.db)
         self._query = parse_query(words, self._vocabulary)
 
@@ -59,6 +60,8 @@ class Search:
         best = matches[: int(max(0, min(limit, len(matches))))]
         results = SearchResults(HitMaker(self._scope, best, query).hits(), list(map(self._item, matches)))
         results.query = query
+        results._words = self._words
+        results._filters = self._filters
         results.searched = None if matches else self._scope.summary
         if near and len(matches) < room and len(query.terms) <= MAX_NEAR_TERMS:
             words = (word for term in query.terms if not term.is_required for word in term.words)
