@@ -6,7 +6,7 @@ from itertools import chain, repeat
 
 from agendaparse.display.record_tables import rag_rows_table
 from agendaparse.display.status import CELL_FILLS
-from agendaparse.display.view import Cell, ColouredCell, DisplayPart, DisplayTable, Line, status_cell
+from agendaparse.display.view import Cell, ColouredCell, Content, DisplayPart, DisplayTable, Line, status_cell
 from agendaparse.display.wording import cited_table, titled
 from agendaparse.exporters.full_text.cells import cells_of
 from agendaparse.grammar.tables.money_columns import read_money
@@ -23,7 +23,7 @@ def printed_table(table: Table) -> DisplayPart:
     rows = list(map(_cells, cells_of(table), table.rows, strict=False))
     heading = table.columns + ("",) * (max(map(len, rows), default=0) - len(table.columns)) if table.columns else ()
     grid = DisplayTable(heading, rows, style="printed", figures=_figure_columns(table.rows), totals=_total_rows(table))
-    body = [grid, Line(table.notes or "", "faint")]
+    body: list[Content] = [grid, Line(table.notes or "", "faint")]
     return DisplayPart(titled("Table", table.title), body, note=cited_table(table))
 
 

@@ -129,6 +129,7 @@ class RowNode:
         title: str | None = None,
         number: str | None = None,
         row_lines: list[Row] | None = None,
+        from_picture: bool = False,
     ) -> None:
         """Add a row to `paragraphs` for full-text search. Without text, the title is used."""
         title = title or self.title
@@ -138,6 +139,7 @@ class RowNode:
                 number=number or self.number, text=text or title, record_table=self.table, record=self.record,
                 agenda_item=self.agenda_item, item_title=self.item_title,
                 locations=self.printed.locate(text or title or "", title, where or self.where), row_lines=row_lines,
+                from_picture=from_picture,
             )  # fmt: skip
 
     def add_record(self, stop: Stop, /, **values: Any) -> RowNode:
@@ -173,8 +175,9 @@ class RowNode:
             path = f"tables/{index}"
             self.add_cells(table, path)
             if not self.table_blocks:
+                text = table_text([table.columns, *table.rows])
                 self.add_text(
-                    "table", table_text([table.columns, *table.rows]), path, where=table.where, title=table.title
+                    "table", text, path, where=table.where, title=table.title, from_picture=table.from_picture
                 )
 
     def add_cells(self, table: models.Table, path: str) -> None:

@@ -65,7 +65,10 @@ def _add_passage(owner: RowNode, passage: Passage, path: str, indexed: _Indexed,
         title = TITLE_SEPARATOR.join(dict.fromkeys(filter(None, (owner.title, *under)))) or None
         if block.table is not None:
             for part, (text, where, row_lines) in enumerate(_table_pages(block, indexed_rows)):
-                owner.add_text("table", text, f"{path}/{number}/{part}", where=where, title=title, row_lines=row_lines)
+                owner.add_text(
+                    "table", text, f"{path}/{number}/{part}", where=where, title=title, row_lines=row_lines,
+                    from_picture=block.table.from_picture,
+                )  # fmt: skip
         elif text := indexed.rest_of(block.text):
             if kind == "minute" and text != block.text and _spaced_words(text) == _spaced_words(owner.title or ""):
                 continue  # a title that runs into its text, which is indexed under it

@@ -27,7 +27,7 @@ def indicators(
     for number, (table, date) in enumerate(zip(tables, dates, strict=True)):
         of_table = {
             "table_title": table.title, "period": table.period, "period_end": table.period_end, "as_at": date,
-            "agenda_item": table.agenda_item, "report_title": table.report,
+            "agenda_item": table.agenda_item, "report_title": table.report, "from_picture": table.from_picture,
         }  # fmt: skip
         for index, row in enumerate(table.rows):
             positions = found.get((number, index), ())

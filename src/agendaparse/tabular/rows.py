@@ -265,7 +265,9 @@ def _add_rag_rows(papers: Sequence[RowNode], pack: models.AgendaPack, sections: 
         paper, table, path = papers[number], pack.rag_tables[number], f"rag_tables/{number}"
         values |= {"rag_table": f"{paper.id}/{path}", "agenda_item": paper.agenda_item}
         node = paper.add("rag_rows", f"{path}/rows/{values['position']}", row, where=row.where or table.where, **values)
-        node.add_text("rag", row.commentary, title=row.title or table.title, number=row.ref)
+        node.add_text(
+            "rag", row.commentary, title=row.title or table.title, number=row.ref, from_picture=table.from_picture
+        )
         for index, period in enumerate(row.history):
             node.add("rag_periods", f"history/{index}", period, as_at=period_date(period.period, dates[number]))
 

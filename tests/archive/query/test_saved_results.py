@@ -103,3 +103,22 @@ def test_a_meeting_says_why_nothing_was_compared(archive, tmp_path):
     silent = report("Pier").replace("Recommendation", "Background").replace("That the Cabinet support", "We like")
     other = archive_of(tmp_path, {"/a/Pier.md": silent, "/a/Minutes.md": minutes(("Pier", "It was noted."))})
     assert "because no recommendation was read in its reports" in saved_in_sight(other.meeting())
+
+
+@pytest.mark.parametrize("from_picture", [False, True])
+def test_words_from_a_picture_are_marked_in_a_search_a_timeline_and_a_history(tmp_path, from_picture):
+    table = {"rows": [["Dredger", "4,170"]], "from_picture": from_picture}
+    rated = {"agenda_item": "1", "rows": [{"title": "Berths let", "status": "red"}], "from_picture": from_picture}
+    pack = agendaparse.AgendaPack(
+        source={"sha256": "0" * 64},
+        meeting={"council": "Elmbury", "committee": "Cabinet", "date": "2030-06-04"},
+        agenda=[{"number": "1", "title": "Budget"}],
+        sections=[{"kind": "appendix", "agenda_item": "1", "blocks": [{"kind": "table", "table": table}]}],
+        rag_tables=[rated],
+    )
+    archive = archive_of(tmp_path, {"/a/pack.pdf": pack})
+    for result in (
+        pack.search("dredger"), archive.search("berths"), archive.timeline("dredger"),
+        archive.rag_history(title="berths"),
+    ):  # fmt: skip
+        assert ("read from a picture" in saved_in_sight(result)) == from_picture

@@ -23,7 +23,7 @@ from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.display.page import page_view
 from agendaparse.display.results import parts_view, view_of, view_of_several
 from agendaparse.display.view import MAX_ROWS, DisplayPart, DisplayTable, Line, not_shown, shortened, status_cell
-from agendaparse.display.wording import citation_line, commentary_line, in_pounds, joined, short_date
+from agendaparse.display.wording import FROM_PICTURE, citation_line, commentary_line, in_pounds, joined, short_date
 from agendaparse.models.rag import RagStatus
 from agendaparse.tabular.field_columns import one_line
 from agendaparse.tabular.frames import frame_cells
@@ -135,12 +135,17 @@ def _history(history: RagHistory) -> DisplayPart:
     return DisplayPart(joined((history.ref, history.title)), [about, _points_table(history.points)])
 
 
+def _commentary_and_source(point: RagPoint) -> list[Line]:
+    picture = Line(FROM_PICTURE if point.from_picture else "", "faint")
+    return [commentary_line(point.commentary), citation_line(point.citation), picture]
+
+
 def _points_table(points: Sequence[RagPoint]) -> DisplayTable:
     rows = [
         (
             str(point.date or ""), point.period, status_cell(cast("RagStatus | None", point.status)),
             status_cell(cast("RagStatus", point.previous_status)) if point.previous_status else None,
-            point.actual, point.target, [commentary_line(point.commentary), citation_line(point.citation)],
+            point.actual, point.target, _commentary_and_source(point),
         )
         for point in points
     ]  # fmt: skip

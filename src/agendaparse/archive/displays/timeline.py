@@ -31,6 +31,7 @@ from agendaparse.display.view import (
     shortened,
 )
 from agendaparse.display.wording import (
+    FROM_PICTURE,
     body_name,
     citation_line,
     counted,
@@ -265,7 +266,7 @@ class _Entries:
         steps = [event for event in item if event.kind != "item"]
         for cited, (*events,) in groupby(steps or item, key=lambda event: event.citation):
             yield from (self._step(event, item) for event in events if event.kind != "item")
-            yield self._paper_line(cited) if events[0].kind == "mention" else sources.cite([cited])
+            yield self._paper_line(events[0]) if events[0].kind == "mention" else sources.cite([cited])
 
     def _main_steps(self, item: _Item, sources: Sources, *, is_decided: bool) -> Iterator[Content]:
         """The reports in a fold, and the other steps. A source follows each passage, and the business of each file."""
@@ -278,18 +279,17 @@ class _Entries:
         for run in group_consecutive(steps, _shares_source):
             yield from (self._step(event, item) for event in run)
             if run[0].kind == "mention":
-                yield self._paper_line(run[0].citation)
+                yield self._paper_line(run[0])
             else:
                 business = [event for event in run if event.kind != "interest"]  # which is declared earlier
                 yield sources.cite([event.citation for event in business or run[:1]])
 
-    def _paper_line(self, cited: Citation) -> Line:
+    def _paper_line(self, passage: TimelineEvent) -> Line:
         """The source of a passage, which is never folded. The words may be an opposition's or an objector's."""
-        line = citation_line(cited)
-        title = self._paper_titles.get(cited)
-        if contains_wording(line.text, title):
-            return line
-        return line._replace(text=f"{shortened(title, MAX_TITLE_CHARS)} · {line.text}")
+        line = citation_line(passage.citation)
+        title = self._paper_titles.get(passage.citation)
+        paper = "" if contains_wording(line.text, title) else shortened(title, MAX_TITLE_CHARS)
+        return line._replace(text=joined((paper, line.text, _row(passage).get("from_picture") and FROM_PICTURE)))
 
     def _reports(self, item: _Item, *, is_decided: bool) -> DisplayPart | None:
         """The reports and, if a decision follows, their recommendations."""

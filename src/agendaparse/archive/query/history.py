@@ -54,6 +54,7 @@ class RagPoint(Result):
         as_at: The date that it reports on, by which a history is ordered.
         cells: The header and text of each column of its row.
         exempt: Whether its paper is exempt.
+        from_picture: Whether OCR read its table from a pasted picture.
     """
 
     date: dt.date | None
@@ -72,6 +73,7 @@ class RagPoint(Result):
     as_at: dt.date | None = field(default=None, compare=False)
     cells: Mapping[str, str] | None = field(default=None, compare=False, repr=False)
     exempt: bool = field(default=False, compare=False, repr=False)
+    from_picture: bool = field(default=False, compare=False, repr=False)
 
     @property
     def due_date(self) -> dt.date | None:
@@ -199,6 +201,6 @@ def _history(rows: list[Row], files: Mapping[str, PackFile]) -> RagHistory:
     points = []
     for row in rows:
         cells = {cell["column"]: cell["text"] for cell in row["cells"] or ()}
-        points.append(from_row(RagPoint, row | {"cells": cells}, files))
+        points.append(from_row(RagPoint, row | {"cells": cells, "from_picture": bool(row["from_picture"])}, files))
     latest = rows[-1]
     return RagHistory(latest["council"], latest["committee"], latest["ref"], tuple(points))

@@ -116,6 +116,7 @@ REPORT_TABLES: Final = (
             *_FIGURES,
             ("lower_is_better", BOOLEAN, "Whether a lower result is better; null if the row does not show it."),
             ("summary_table", TEXT, "If it is printed twice, the title of the briefer table, often its service."),
+            ("from_picture", BOOLEAN, "True when OCR read its table from a pasted picture."),
             ("meeting", TEXT, "The meeting of the pack it was published in.", "meetings.id"),
             ("rag_table", TEXT, "Id of the table, shared by all its rows."),
             ITEM_ID,

@@ -111,6 +111,7 @@ TEXT_TABLES: Final = (
             ITEM_ID,
             ("locations", LOCATIONS, "Where `text` is printed from each `offset` on; without one, the heading."),
             ("row_lines", ROW_LINES, "For a table in a text file, the lines of the row at each `offset` in `text`."),
+            ("from_picture", BOOLEAN, "True when OCR read its table from a pasted picture."),
         ],
         brief="number title text kind agenda_item",
         label="text",

@@ -62,6 +62,7 @@ class HitMaker:
             "date": row["meeting_date"],
             "score": match.score,
             "words": tuple(word for term in self._query.terms for word in term.words),
+            "from_picture": bool(row.get("from_picture")),  # an earlier release did not store it
             "missing": (),
             "spellings": (),
             "other_items": tuple(reprint.item for reprint in reprints),

@@ -18,7 +18,16 @@ from agendaparse.display.view import (
     fold,
     section,
 )
-from agendaparse.display.wording import body_name, citation_line, counted, index_line, joined, short_date, without_pipes
+from agendaparse.display.wording import (
+    FROM_PICTURE,
+    body_name,
+    citation_line,
+    counted,
+    index_line,
+    joined,
+    short_date,
+    without_pipes,
+)
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults
@@ -138,7 +147,7 @@ def _lines(hit: Hit, *, with_meeting: bool = True) -> list[Line]:
     pieces = [(without_pipes(text), is_highlighted) for text, is_highlighted in hit.snippet_parts()]
     return [
         Line(_meeting(hit) if with_meeting else "", "strong"),
-        Line(joined((*_kind_and_number(hit), hit.heading)), "faint"),
+        Line(joined((*_kind_and_number(hit), hit.heading, hit.from_picture and FROM_PICTURE)), "faint"),
         Line("".join(text for text, _ in pieces), pieces=pieces),
         Line(hit.difference or "", "flagged"),
         citation_line(hit.citation),

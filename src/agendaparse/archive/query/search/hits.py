@@ -68,6 +68,7 @@ class Hit(_ReadLater):
         spellings: For a near match, each typed word that it has a close spelling of, with that spelling.
         other_items: The `item_id` at each other meeting that its file was published for.
         exempt: Whether it is exempt, or was taken in private.
+        from_picture: Whether OCR read its table from a pasted picture.
     """
 
     kind: str
@@ -91,6 +92,7 @@ class Hit(_ReadLater):
     spellings: tuple[tuple[str, str], ...] = ()
     other_items: tuple[str, ...] = ()
     exempt: bool = False
+    from_picture: bool = False
 
     def __post_init__(self) -> None:
         """Without a snippet, use the start of the text."""
