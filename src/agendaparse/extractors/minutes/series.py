@@ -6,8 +6,8 @@ Both the choice of headings and the extent of a decision use it, so that they ag
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block
+from agendaparse.document.clauses import may_be_subheading
 from agendaparse.extractors.common.outlines.styles import style_of
-from agendaparse.extractors.common.subheadings import may_be_subheading
 from agendaparse.extractors.minutes.blocks import cues_in
 from agendaparse.extractors.minutes.headings.subheadings import labels_decision
 from agendaparse.grammar.debates.motions import has_move

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block
-from agendaparse.extractors.common.subheadings import may_be_subheading
+from agendaparse.document.clauses import may_be_subheading
 from agendaparse.extractors.reports.flow_blocks import is_numbered, number_stem
 from agendaparse.grammar.numbers.clause_series import ClauseSeries, is_first_label
 from agendaparse.grammar.reports.recommendations import (

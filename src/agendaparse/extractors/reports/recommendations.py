@@ -5,9 +5,9 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 
 from agendaparse.document import Block
+from agendaparse.document.clauses import outermost_clauses, without_subheadings
 from agendaparse.document.texts import sources_of, text_of_blocks
 from agendaparse.extractors.common.bullets import bullet_points
-from agendaparse.extractors.common.subheadings import without_subheadings
 from agendaparse.extractors.reports.flow_blocks import is_numbered, share_typed_line, with_text
 from agendaparse.extractors.reports.lead_ins import (
     are_listed_alike,
@@ -23,9 +23,15 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import read_decision
 from agendaparse.grammar.decisions.clauses import split_clauses
 from agendaparse.grammar.meetings.names import names_function
-from agendaparse.grammar.numbers.labels import BULLET, Label, is_next_label, parse_label
+from agendaparse.grammar.numbers.labels import BULLET, is_next_label, parse_label
 from agendaparse.grammar.phrases import words_of
-from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations, split_run_in
+from agendaparse.grammar.reports.cross_references import names_part
+from agendaparse.grammar.reports.headings import (
+    combined_with_recommendations,
+    heads_past_decision,
+    may_head_recommendations,
+    split_run_in,
+)
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.recommendations import (
     addressee_of,
@@ -45,7 +51,6 @@ from agendaparse.grammar.running_text import runs_on
 from agendaparse.grammar.tables.links import is_table_link
 from agendaparse.grammar.text import fold
 
-_SUB_CLAUSE_INDENT_PT = 8.0
 _MAX_LEAD_IN_WORDS = 40
 _MAX_STATUS_WORDS = 2
 _MAX_CELL_WORDS = 3
@@ -93,7 +98,10 @@ def resolve_recommendations(sections: list[ReportSection]) -> list[ReportSection
 
     In a report without any, a section such as "Proposal" that is worded like them is. A later section that restates
     the first and adds its conditions is part of the body, and so is a short verdict that a later one gives in full.
+    Beside any other recommendations, "Decision taken" heads what somebody has already decided.
     """
+    if not all(map(_is_already_decided, (section for section in sections if section.kind == "recommendations"))):
+        sections = [replace(section, kind="body") if _is_already_decided(section) else section for section in sections]
     first = next((section for section in sections if section.kind == "recommendations"), None)
     if first is None:
         return [replace(section, kind="recommendations") if _is_proposal(section) else section for section in sections]
@@ -103,6 +111,10 @@ def resolve_recommendations(sections: list[ReportSection]) -> list[ReportSection
         replace(section, kind="body") if section is not first and _adds_conditions(section, first) else section
         for section in sections
     ]
+
+
+def _is_already_decided(section: ReportSection) -> bool:
+    return section.kind == "recommendations" and heads_past_decision(section.title or "")
 
 
 def _is_given_in_full_later(first: ReportSection, sections: Sequence[ReportSection]) -> bool:
@@ -231,10 +243,10 @@ def _starts_recommendation(draft: _Draft, block: Block, lead_in_body: str | None
 
 
 def _paragraphs(section: ReportSection) -> list[Block]:
-    """The blocks of a section without ornaments or links to tables. A lead-in that was cut after "for" is rejoined."""
+    """The blocks of a section without ornaments, links or references. A lead-in cut after "for" is rejoined."""
     found: list[Block] = []
     for block in section.blocks:
-        if is_table_link(block.text, block.links):
+        if is_table_link(block.text, block.links) or (found and _refers_beside(block, found[-1])):
             continue
         if (
             len(found) == 1
@@ -249,6 +261,12 @@ def _paragraphs(section: ReportSection) -> list[Block]:
         if block.label or any(map(str.isalnum, block.text)):
             found.append(block)
     return found
+
+
+def _refers_beside(block: Block, clause: Block) -> bool:
+    """Whether a block is a reference such as "para 3.1", in a column beside a finished clause."""
+    is_beside = block.position.follows_in_row and block.position.row == clause.position.row
+    return is_beside and clause.text.endswith((".", ";")) and names_part(block.text)
 
 
 def _start_typed_table(blocks: Sequence[Block]) -> bool:
@@ -317,7 +335,7 @@ def _start(draft: _Draft, block: Block, lead_in_body: str | None, blocks: Sequen
 def _without_paragraph_number(parts: list[Block]) -> list[Block]:
     """Drop a first number that counts paragraphs of the report and not clauses: "5.1 Approve: 1. ...", "1 a) That"."""
     first = parts[0] if parts else None
-    if first is None or not is_numbered(first) or (first.label or "")[-1] == ")" or len(_outermost(parts)) > 1:
+    if first is None or not is_numbered(first) or (first.label or "")[-1] == ")" or len(outermost_clauses(parts)) > 1:
         return parts
     inner = parse_label(first.text)
     if inner is None or not any(is_next_label(inner.raw, part.label) for part in parts[1:]):
@@ -330,7 +348,7 @@ def _clauses(parts: Sequence[Block]) -> list[LabelledText]:
     """The clauses of the outermost series. A deeper clause belongs to the text of the one above it."""
     subheadings = numbered_subheadings(parts)
     parts = [part for part in parts if id(part) not in subheadings]
-    outer = _outermost(parts)
+    outer = outermost_clauses(parts)
     if not outer and len(parts) == 1:  # a converter ran the clauses of a table cell together
         return [LabelledText(clause.label, clause.text, parts[0].sources) for clause in split_clauses(parts[0].text)]
     if len(outer) == 1 and outer[0] is not parts[0]:
@@ -354,23 +372,3 @@ def _bulleted_clauses(parts: Sequence[Block]) -> list[LabelledText]:
     if first.label is None and not all(source.bullet for source in first.sources):
         parts = [replace(first, kind="paragraph"), *rest]  # a list item that has lost its number is no bullet
     return [LabelledText(BULLET, point.text, sources_of(point.blocks)) for point in bullet_points(parts)]
-
-
-def _outermost(parts: Sequence[Block]) -> list[Block]:
-    """The parts that are numbered as the first numbered one is, and are not indented or numbered under one."""
-    found: list[Block] = []
-    last: Label | None = None
-    for part in (part for part in parts if part.numeral is not None and not part.bullet):
-        label = parse_label(f"{part.label} x", last) or parse_label(f"{part.label}. x", last)
-        deeper = bool(found) and (part.number_left or 0.0) > (found[0].number_left or 0.0) + _SUB_CLAUSE_INDENT_PT
-        if label is not None and last is not None and label.kind == "decimal":
-            deeper = deeper or label.value.startswith(f"{last.value}.")
-        if label is not None and not deeper and (last is None or _numbering(label) == _numbering(last)):
-            found.append(part)
-            last = label
-    return found
-
-
-def _numbering(label: Label) -> str:
-    """The kind of a label, with capital letters as a kind of their own."""
-    return "capital" if label.kind == "letter" and label.value.isupper() else label.kind

@@ -9,7 +9,7 @@ from enum import IntEnum
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block
-from agendaparse.extractors.common.subheadings import may_be_subheading
+from agendaparse.document.clauses import may_be_subheading
 from agendaparse.extractors.reports.flow_blocks import (
     Flow,
     is_heading,

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from agendaparse.document import Block
+from agendaparse.document.clauses import may_be_subheading, without_subheadings
 from agendaparse.document.texts import text_of_blocks
 from agendaparse.extractors.common.bullets import bullet_points
-from agendaparse.extractors.common.subheadings import may_be_subheading, without_subheadings
 from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.extractors.minutes.body.rows import with_rows_separated
 from agendaparse.grammar.decisions.clauses import is_first_label, split_clauses

@@ -9,6 +9,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Block, RoleName
+from agendaparse.document.clauses import may_be_subheading
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import (
     MIN_PLAIN_NUMBERS,
@@ -19,7 +20,6 @@ from agendaparse.extractors.common.outlines.series import (
     running_series,
 )
 from agendaparse.extractors.common.outlines.styles import BlockStyle, style_of
-from agendaparse.extractors.common.subheadings import may_be_subheading
 from agendaparse.extractors.minutes.blocks import unlabel_title
 from agendaparse.extractors.minutes.headings.business import is_outcome, names_movers, serial_numbers
 from agendaparse.extractors.minutes.headings.subheadings import states_decision

@@ -1,13 +1,35 @@
-"""The subheadings and lead-ins between the clauses of a decision or recommendation."""
+"""The clauses of a decision or recommendation, and the subheadings and lead-ins between them."""
 
 from collections.abc import Sequence
 
-from agendaparse.document import Block
+from agendaparse.document.blocks import Block
 from agendaparse.grammar.label_ends import ends_with_colon
+from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.sentences import is_finished
 
 MAX_SUBHEADING_WORDS = 16
+_SUB_CLAUSE_INDENT_PT = 8.0
 _BETWEEN_CLAUSES = (";", "; and", "; or")
+
+
+def outermost_clauses(parts: Sequence[Block]) -> list[Block]:
+    """The parts that are numbered as the first numbered one is, and are not indented or numbered under one."""
+    found: list[Block] = []
+    last: Label | None = None
+    for part in (part for part in parts if part.numeral is not None and not part.bullet):
+        label = parse_label(f"{part.label} x", last) or parse_label(f"{part.label}. x", last)
+        deeper = bool(found) and (part.number_left or 0.0) > (found[0].number_left or 0.0) + _SUB_CLAUSE_INDENT_PT
+        if label is not None and last is not None and label.kind == "decimal":
+            deeper = deeper or label.value.startswith(f"{last.value}.")
+        if label is not None and not deeper and (last is None or _numbering(label) == _numbering(last)):
+            found.append(part)
+            last = label
+    return found
+
+
+def _numbering(label: Label) -> str:
+    """The kind of a label, with capital letters as a kind of their own."""
+    return "capital" if label.kind == "letter" and label.value.isupper() else label.kind
 
 
 def may_be_subheading(block: Block) -> bool:
