@@ -181,6 +181,8 @@ def test_background_papers_under_an_unfamiliar_heading(heading, count):
         "# Financial and Design Considerations* / # Plans / # Human Resources Implications*",
         "# Comments of the Acting Chief Financial Officer* / # Plans / # Financial Implications*",
         "# Comments of Boat Owners",
+        "# Team / ## Legal Services Lead / ## Finance Lead",
+        "# Budgets / ## Legal Fees / ## Finance Systems / # Plans / # Financial Implications*",
         "# Policy Statement",
         "# Observations on the Financial Strategy",
         "# Financial Management (FM) Code / # Value for Money",

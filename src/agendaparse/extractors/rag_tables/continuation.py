@@ -9,8 +9,9 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.printed_tables import TableHeader
 from agendaparse.extractors.rag_tables.cell_status import CellStatus, read_cell
 from agendaparse.extractors.rag_tables.legend import Key
-from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
+from agendaparse.extractors.rag_tables.rows import find_header, names_columns
 from agendaparse.extractors.rag_tables.sections import slice_rows
+from agendaparse.grammar.continued import CONTINUED
 from agendaparse.grammar.tables.stated import stated_status
 from agendaparse.grammar.tables.status import is_status
 from agendaparse.grammar.text import fold, folded_words

@@ -29,6 +29,7 @@ from agendaparse.extractors.rag_tables.comment_rows import (
     is_detail,
 )
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.continued import CONTINUED
 from agendaparse.grammar.tables.card_labels import aspect_named
 from agendaparse.grammar.tables.colours import GRADES, is_pale, name_colour
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole, column_role, is_known_header
@@ -41,7 +42,6 @@ HeadedRows = tuple[TableHeader, list[BodyRow]]
 COMMENTARY = "Commentary"
 """The name given to the column that holds commentary printed under each row."""
 
-CONTINUED = regex.compile(r"(?<![\s(–-])\s*[-–(]*\s*\b(?:continued|cont'?d?|parhad)\b\.?\s*\)?$", regex.IGNORECASE)
 _REFERENCE_PART = regex.compile(r"\d+|\p{L}+")
 MIN_YEAR_CHARS = 4
 MAX_HEADER = 60  # characters

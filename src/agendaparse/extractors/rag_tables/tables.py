@@ -8,7 +8,7 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status, with_insets_last
 from agendaparse.extractors.rag_tables.legend import Key, key_strip
 from agendaparse.extractors.rag_tables.objections import Objection, is_one_scale
-from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
+from agendaparse.extractors.rag_tables.rows import find_header, names_columns
 from agendaparse.extractors.rag_tables.sections import split_at_key, split_at_new_headers
 from agendaparse.extractors.rag_tables.status_counts import Totals, read_totals
 from agendaparse.extractors.rag_tables.structure import (
@@ -18,6 +18,7 @@ from agendaparse.extractors.rag_tables.structure import (
     structure_with_status,
 )
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.continued import CONTINUED
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.furniture.titles import mentions_issuer
 from agendaparse.grammar.meetings.bodies import is_committee

@@ -8,11 +8,14 @@ from weakref import WeakKeyDictionary
 from agendaparse.document import Cell, Table
 from agendaparse.document.position import GridKind
 from agendaparse.document.rows import filled_cells, filled_rows
+from agendaparse.document.side_references import reference_cells
+from agendaparse.extractors.common.amount_tables import AMOUNT, holds_amounts
 from agendaparse.extractors.reports.list_tables import list_kind, names_columns
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.contacts import find_details, find_emails
-from agendaparse.grammar.reports.headings import heading_kind, is_implication_kind, names_topic
+from agendaparse.grammar.reports.cross_references import names_part
+from agendaparse.grammar.reports.headings import heading_kind, is_implication_kind, names_topic, split_number
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import FIGURE
@@ -33,7 +36,6 @@ _MIN_IMPLICATION_ROWS = 3
 _MOST = 0.6  # share of the rows
 _MIN_NUMERIC_SHARE = 0.25  # of the cells of a data table, without its first column
 
-_AMOUNT = regex.compile(r"[-(]*(?:£ ?\d[\d,.]*[kmbn]*|\d{1,3}(?:,\d{3})+(?:\.\d+)?)\)?")  # unlike a page or a section
 _CHECKBOX = regex.compile(r"[☐☑☒□■✓✔✗✘]")
 _PARAGRAPH_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|[a-zA-Z]|[ivx]{1,5})[.)]?|[•●▪o]")
 _SIGNATURE_FIELD = regex.compile(r"[\W_]*(?:sign(?:ed|ature)|dated?|name)?[\W_]*", regex.IGNORECASE)
@@ -56,13 +58,6 @@ def grid_kind(table: Table) -> GridKind | None:
 def is_data_table(table: Table) -> bool:
     """Whether a table holds at least two rows of data."""
     return grid_kind(table) is None and len(filled_rows(table.rows)) > 1
-
-
-def holds_amounts(table: Table) -> bool:
-    """Whether most rows have an amount after their first cell, so that a table is data however it is labelled."""
-    rows = filled_rows(table.rows)
-    count = sum(any(_AMOUNT.fullmatch(cell.text) for cell in row[1:]) for row in rows)
-    return count >= max(2, _MOST * len(rows))
 
 
 def _grid_kind(table: Table) -> GridKind | None:
@@ -102,6 +97,21 @@ def grid_kind_at_top(table: Table) -> GridKind | None:
         return "labels"  # however many rows have only the committee, the date or the title
     small = len(rows) <= _MAX_SMALL_GRID_ROWS
     return "layout" if small and any(find_dates(cell.text) for row in rows for cell in row) else None
+
+
+def without_references(table: Table, *, is_introduced: bool) -> Table:
+    """A box of a section's clauses, without any columns of references beside them.
+
+    It starts with the section's heading. A table that `is_introduced` by a heading or lead-in above it may be one of
+    data, so its references must say what they are.
+    """
+    first = next((cell.blocks[0].text for cell in table.cells if cell.text), "")
+    is_headed = heading_kind(split_number(first)[1]) in _OPENING_SECTIONS
+    references = reference_cells(table) if is_headed or is_introduced else []
+    if not references or not (is_headed or any(names_part(cell.text) for cell in references)):
+        return table
+    end = min(cell.column for cell in references)
+    return replace(table, cells=[cell for cell in table.cells if cell.column < end])
 
 
 def split_table(table: Table) -> list[Table]:
@@ -331,7 +341,7 @@ def _is_short_topic(text: str) -> bool:
 
 def _is_named_amount(row: Sequence[Cell]) -> bool:
     """Whether a row is "£40m | Borrowing". A clause of a resolution goes on in lower case: "£40m | being the sum"."""
-    return len(row) == 2 and _AMOUNT.fullmatch(row[0].text) is not None and row[1].text[0].isupper()
+    return len(row) == 2 and AMOUNT.fullmatch(row[0].text) is not None and row[1].text[0].isupper()
 
 
 def _is_text_in_columns(table: Table, rows: Rows) -> bool:

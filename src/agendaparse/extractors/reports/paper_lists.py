@@ -178,9 +178,14 @@ def _is_appendix(block: Block) -> bool:
 
 
 def _is_among_papers(block: Block, section: ReportSection) -> bool:
-    """Whether an entry of the background papers is an appendix. It needs no number if the heading names both lists."""
-    is_joint_list = "appendices" in subjects_of(section.title or "")
-    return _is_appendix(block) or (is_joint_list and is_appendix_entry(block.text))
+    """Whether an entry of the background papers is an appendix. It needs no number if the heading names both lists.
+
+    Under "Background papers" alone, unlike "Relevant documents", it is the appendix of an earlier report.
+    """
+    title = section.title or ""
+    if "appendices" in subjects_of(title):
+        return _is_appendix(block) or is_appendix_entry(block.text)
+    return _is_appendix(block) and "background" not in fold(title)
 
 
 def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]:

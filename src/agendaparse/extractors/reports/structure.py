@@ -30,6 +30,15 @@ TextLine = ContactLine[Block]
 """A line that may name a person or a body, with its blocks."""
 
 
+class MeetingText(NamedTuple):
+    """A further body that a report goes to, with the date of its meeting and the words that name it."""
+
+    body: str
+    date: dt.date | None
+    text: str
+    sources: Sequence[Block]
+
+
 class ReportSignature(NamedTuple):
     """The name or office of someone who signed the report, or both."""
 
@@ -110,7 +119,7 @@ class TitleBlock:
     Attributes:
         title_lines: The blocks that print the title.
         site: The address of a planning application, which names a report that has no title.
-        also_considered: Lines that name other bodies and their meeting dates.
+        also_considered: The other bodies that it goes to.
         portfolio_holders: Lines that name the responsible members.
         rejected: For each field that is empty because its text cannot be its value, that text.
     """
@@ -130,7 +139,7 @@ class TitleBlock:
     key_decision: bool | None = None
     wards: str | None = None
     header: dict[str, str] = field(default_factory=dict)
-    also_considered: Sequence[TextLine] = ()
+    also_considered: Sequence[MeetingText] = ()
     portfolio_holders: Sequence[TextLine] = ()
     rejected: dict[str, str] = field(default_factory=dict)
 

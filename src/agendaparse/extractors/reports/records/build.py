@@ -1,6 +1,6 @@
 """Build the model of a report from its labelled structure."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from difflib import SequenceMatcher
 
 from agendaparse.document.texts import sources_of
@@ -17,13 +17,13 @@ from agendaparse.extractors.reports.structure import (
     TextLine,
     TitleBlock,
 )
+from agendaparse.extractors.reports.title_block.unlabelled import is_label_with_value
 from agendaparse.grammar.field_types import is_plausible_title
 from agendaparse.grammar.names.parse import PersonText, find_people, parse_people
 from agendaparse.grammar.names.posts import split_name_and_post
 from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading, only_heads_section
 from agendaparse.grammar.reports.labels import is_generic_title, starts_with_report_of
-from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
 from agendaparse.grammar.reports.title_lines import without_presenter
 from agendaparse.grammar.tables.captions import choose_title
 from agendaparse.grammar.text import fold
@@ -71,7 +71,10 @@ def build_report(
         header=block.header,
         key_decision=block.key_decision,
         wards=block.wards,
-        also_considered_by=tuple(_considerations(block, ctx)),
+        also_considered_by=tuple(
+            Consideration(body=body, date=date, where=ctx.where(sources, text=text))
+            for body, date, text, sources in block.also_considered
+        ),
         portfolio_holders=_portfolio_holders(block.portfolio_holders, ctx),
         contact_officers=report_contacts(structure, ctx),
         executive_summary=structure.summary,
@@ -110,9 +113,15 @@ def build_report(
 def report_title(block: TitleBlock, paper: Paper) -> str | None:
     """The printed title; failing that the bookmark, the site of an application, or the paper's first heading."""
     if block.title and not names_unit(block.title):  # "£000s" above a lone table
-        return block.title
+        is_field = any(line.text == block.title and is_label_with_value(line) for line in block.title_lines)
+        return (_title_of_paper(block, paper) if is_field else None) or block.title
     if block.site and not paper.bookmarked:
         return block.site
+    return _title_of_paper(block, paper)
+
+
+def _title_of_paper(block: TitleBlock, paper: Paper) -> str | None:
+    """The title of a report's section, unless that names only a form, a field or a part of the report."""
     title = without_presenter(paper.title or "") if paper.bookmarked else paper.title or ""
     names_form = is_generic_title(title) and not (paper.bookmarked and starts_with_report_of(title))
     is_taken = not paper.bookmarked and (_is_other_field(title, block) or _is_subheading(title, paper))
@@ -137,12 +146,6 @@ def _is_subheading(heading: str, paper: Paper) -> bool:
         if block.numeral and block.text.endswith("."):
             in_body = True
     return False
-
-
-def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:
-    for line in block.also_considered:
-        for body, date in bodies_with_dates(line.text):
-            yield Consideration(body=body, date=date, where=ctx.where(line.sources, text=line.text))
 
 
 def _part(part: BodyPart, ctx: Context) -> Part:

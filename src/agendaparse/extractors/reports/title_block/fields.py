@@ -18,6 +18,7 @@ from agendaparse.extractors.reports.title_block.identity import (
     with_fallbacks,
 )
 from agendaparse.extractors.reports.title_block.key_decision import find_key_decision
+from agendaparse.extractors.reports.title_block.meetings import further_meetings
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import FieldChooser
 from agendaparse.grammar.listed import REPORT_LABELS
@@ -90,7 +91,7 @@ def read_fields(
         key_decision=find_key_decision(segments),
         wards=chooser.choose("wards", map(without_ward_members, _values(segments.labels, "wards"))),
         header=_header(labels),
-        also_considered=list(_also_considered(labels)),
+        also_considered=list(further_meetings(labels, identity.committee)),
         portfolio_holders=list(_portfolio_holders(segments)),
         rejected=chooser.rejected,
     )
@@ -214,15 +215,6 @@ def _header(labels: Sequence[LabelledValue]) -> dict[str, str]:
         key = " ".join(entry.label.split()).rstrip(" :")
         header[key] = " ".join(filter(None, (header.get(key), entry.value)))
     return header
-
-
-def _also_considered(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
-    for entry in labels:
-        if entry.kind != "also_considered_by":
-            continue
-        for text in entry.texts:
-            if fold(text).strip(EDGE_PUNCTUATION) not in EMPTY_VALUES:
-                yield ContactLine(text, sources_of(entry.blocks))
 
 
 def _is_by_member(entry: LabelledValue) -> bool:

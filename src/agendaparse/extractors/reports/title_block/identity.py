@@ -10,6 +10,7 @@ from agendaparse.document import Block, RoleName
 from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.reports.flow_blocks import is_heading
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
+from agendaparse.extractors.reports.title_block.meetings import listed_meetings
 from agendaparse.extractors.reports.title_block.unlabelled import (
     choose_lines,
     full_title,
@@ -19,11 +20,9 @@ from agendaparse.extractors.reports.title_block.unlabelled import (
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import field_of
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.dates import find_dates, parse_date
+from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.field_types import FieldChooser, names_member
 from agendaparse.grammar.listed import COMMITTEES, REPORT_LABELS
-from agendaparse.grammar.meetings.bodies import is_committee, may_name_body
-from agendaparse.grammar.meetings.names import is_generic_body
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.posts import has_job_word, is_name
@@ -196,7 +195,7 @@ def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) ->
         if entry.kind == "date" and _CASE_EVENT.search(value):  # a longer label: "Date" and "Plans Received: 4/3/31"
             continue
         if entry.kind == "committee":
-            bodies.append(_first_of_meetings(entry, labels))
+            bodies.extend(body for body, _ in listed_meetings(entry, labels)[:1])
             bodies.append(_decision_maker(entry, value))
         elif entry.kind == "date":
             bodies.append(read_meeting_line(value)[0] if _NAMES_MEETING.search(entry.label) else None)
@@ -231,22 +230,6 @@ def subject_after_author(entry: LabelledValue) -> str | None:
     author, subject = split_subject(parse_author_line(entry.value).author)
     is_heading_line = entry.label_block.text.startswith(f"{entry.label} {entry.value}")
     return subject if is_heading_line or f"{author} on " in entry.value else None
-
-
-def _first_of_meetings(entry: LabelledValue, labels: Sequence[LabelledValue]) -> str | None:
-    """The first body in a value that names one for each of several dates: "Audit Committee" above "Council"."""
-    dates = max((len(find_dates(label.value)) for label in labels if label.kind == "date"), default=0)
-    if dates < 2:
-        return None
-    lines = [line.text for block in entry.blocks for line in block.lines]
-    last_words = {text.rpartition(" ")[2] for text in (*entry.texts, *lines)}
-    words = entry.value.split()
-    for end, word in enumerate(words[:-1], 1):
-        first = " ".join(words[:end])
-        rest = " ".join(words[end:])
-        if word in last_words and is_committee(first) and may_name_body(rest) and not is_generic_body(words[end]):
-            return read_decision_maker(first)
-    return None
 
 
 def _subject_after_body(entry: LabelledValue) -> str | None:
