@@ -15,12 +15,14 @@ from agendaparse.utils.grouping import group_by, group_consecutive
 MIN_TICKS = 4  # of a scale
 MIN_BARS = 3  # of different lengths
 MIN_PLOT_PT = 40.0  # the width and the height of a pie or of a plotted line
+MAX_PLOT_SHARE = 0.9  # of the width of its labels
 MIN_FRAME_PT = 90.0  # the width and the height of a chart
 MAX_FRAME_SHARE = 0.6  # of the page's area; a larger one is a border or a background
 MAX_TITLE_RISE_PT = 50.0  # from the top of a scale to that of its title, in a chart without a frame
 MAX_TITLE_WORDS = 20
 
-_TICK = re.compile(r"(?P<minus>-?)£?(?P<number>\d[\d,]{0,14}(?:\.\d{1,4})?) ?(?:%|k|m|bn)?")
+_TICK = re.compile(r"(?P<minus>[-−(]?)£?(?P<number>\d[\d,]{0,14}(?:\.\d{1,4})?) ?(?:%|k|m|bn)?\)?")
+_NIL = ("-", "–", "£-")  # as accounts print zero, beside "(20)" for a negative number
 
 _Tick = tuple[Run, float]  # a number that may be on a scale, and its value
 
@@ -55,6 +57,13 @@ def chart_boxes(page: Page) -> set[Box]:
     return charts
 
 
+def has_plot(area: Box, page: Page) -> bool:
+    """Whether a pie or a plotted line is drawn in the midst of an area, whose figures are then its labels."""
+    plots = (shape.box for shape in page.shapes if _is_plot(shape))
+    # A drawing as wide as the area is rather its rounded frame or its background.
+    return any(area.contains(plot.mid_x, plot.mid_y) and plot.width < MAX_PLOT_SHARE * area.width for plot in plots)
+
+
 def plot_areas(page: Page) -> list[Box]:
     """The scale of each chart with what is plotted beside it, so that no table is sought there.
 
@@ -76,19 +85,22 @@ def plot_areas(page: Page) -> list[Box]:
     return areas
 
 
-def _plot_along(scale: Sequence[Box], shapes: Sequence[Shape]) -> Box | None:
+def _plot_along(ticks: Sequence[_Tick], shapes: Sequence[Shape]) -> Box | None:
     """The area of a sideways scale with the bars that start at its zero. A table's header is inside a fill's edge."""
-    zero, second = scale[:2]
-    fills = [shape for shape in shapes if shape.kind == "area" and zero.x0 < shape.box.x0 < zero.x1]
+    scale = [run.box for run, _ in ticks]
+    zero = next(run.box for run, value in ticks if value == 0)
+    areas = (shape.box for shape in shapes if shape.kind == "area")
+    fills = [box for box in areas if zero.x0 < box.x0 < zero.x1 or zero.x0 < box.x1 < zero.x1]
     area = Box.around(scale)
     bars = []
-    for fill in sorted(fills, key=lambda fill: -fill.box.overlap_y(zero)):  # from the nearest, as far as another chart
-        if fill.box.overlap_y(area) > -MIN_PLOT_PT:
+    for fill in sorted(fills, key=lambda fill: -fill.overlap_y(zero)):  # from the nearest, as far as another chart
+        if fill.overlap_y(area) > -MIN_PLOT_PT:
             bars.append(fill)
-            area = Box.around((area, fill.box))
-    if not any(_bars(bars)):
+            area = Box.around((area, fill))
+    series = group_by(bars, lambda bar: round(bar.height)).values()
+    if all(len({round(bar.width) for bar in alike}) < MIN_BARS for alike in series):
         return None
-    return area._replace(x1=scale[-1].mid_x + second.mid_x - zero.mid_x)  # a bar's figure may be past the last tick
+    return area._replace(x1=scale[-1].mid_x + scale[1].mid_x - scale[0].mid_x)  # a figure may be past the last tick
 
 
 def _figures_after_bars(numbers: Sequence[_Tick], shapes: Sequence[Shape]) -> Iterator[Box]:
@@ -149,16 +161,16 @@ def _ticks(runs: Sequence[Run]) -> list[_Tick]:
     return sorted(ticks, key=lambda tick: tick[0].baseline)
 
 
-def _sideways_scales(numbers: Sequence[_Tick]) -> Iterator[list[Box]]:
-    """The lines of numbers that rise from zero in equal steps at equal distances."""
+def _sideways_scales(numbers: Sequence[_Tick]) -> Iterator[list[_Tick]]:
+    """The lines of numbers that include zero, and rise in equal steps at equal distances."""
     for line in group_by(numbers, lambda tick: round(tick[0].baseline)).values():
         line.sort(key=lambda tick: tick[0].box.x0)
         for ticks in group_consecutive(line, lambda before, tick: tick[1] > before[-1][1]):
-            if len(ticks) < MIN_TICKS or ticks[0][1] != 0:
+            if len(ticks) < MIN_TICKS or all(value != 0 for _, value in ticks):
                 continue
             steps = [(right.box.mid_x - left.box.mid_x, high - low) for (left, low), (right, high) in pairwise(ticks)]
             if all(_is_same_step(step, steps[0]) for step in steps):
-                yield [run.box for run, _ in ticks]
+                yield ticks
 
 
 def _scales(numbers: Sequence[_Tick]) -> Iterator[Box]:
@@ -184,5 +196,9 @@ def _is_same_step(step: tuple[float, float], first: tuple[float, float]) -> bool
 
 
 def _tick_value(text: str) -> float | None:
+    if text.strip() in _NIL:
+        return 0.0
     match = _TICK.fullmatch(text.strip())
-    return parse_float(match["minus"] + match["number"].replace(",", "")) if match else None
+    if match is None:
+        return None
+    return parse_float(("-" if match["minus"] else "") + match["number"].replace(",", ""))

@@ -156,7 +156,7 @@ FEES = [["Berth", "Day", "Week"], ["Inner", "12.50", "60.00"], ["Outer", "10.50"
 def test_a_grid_of_figures_that_is_in_no_table_is_reported():
     tagger = Tagger(canvas := Canvas().grid([x + 100 for x in XS]))
     inner = tagger.table(FEES, [x + 100 for x in XS])
-    record = Tag("TR", [tagger.cell("Fees", 20, 115), Tag("TD", [inner]), tagger.cell("Clerk", 560, 115)])
+    record = Tag("TR", [tagger.cell("31/12", 20, 115), Tag("TD", [inner]), tagger.cell("Clerk", 560, 115)])
     (found,) = [d for d in parse_pages([canvas], [Tag("Table", [record])]).diagnostics if d.code == "table-not-read"]
     assert found.where[0].page == 1
 

@@ -14,11 +14,12 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Box, Page, Run
 from agendaparse.layout.aligned_tables.numeric import find_numeric_tables
-from agendaparse.layout.charts import chart_boxes
+from agendaparse.layout.charts import chart_boxes, has_plot
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure, is_whole_amount
 from agendaparse.layout.tables.grid import RuledGrid
+from agendaparse.layout.tables.regions import Region
 from agendaparse.layout.tables.subdivide import MIN_STACKED_LINES
 from agendaparse.layout.tables.tagged_cells import TaggedCell, by_row
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG
@@ -190,11 +191,20 @@ def untagged_tables(page: DrawnPage, blocks: Iterable[Block], tagged: Sequence[B
     found = []
     for grid in grids:
         cells = group_pairs((index, run) for run, index in runs_in_cells(grid, runs))
+        if _are_apart([grid.regions[index] for index in cells]):
+            continue
         rows = group_pairs((grid.regions[index].row, cells[index]) for index in sorted(cells))
         # Without rules, one tag for several cells is more often a paragraph with highlighted words.
         if sum(_has_figure(row) or (grid.ruled and _shares_tag(row, owners)) for row in rows.values()) >= MIN_ROWS:
             found.append(grid.box)
     return found
+
+
+def _are_apart(filled: Sequence[Region]) -> bool:
+    """Whether few cells with text have another beside or below them. Only lines join the boxes of a diagram."""
+    corners = {(cell.row, cell.column) for cell in filled}
+    following = (((cell.row, cell.column + cell.colspan), (cell.row + cell.rowspan, cell.column)) for cell in filled)
+    return 2 * sum(not corners.isdisjoint(neighbours) for neighbours in following) < len(filled)
 
 
 def _has_figure(cells: Sequence[Sequence[Run]]) -> bool:
@@ -228,7 +238,10 @@ def paragraphs_in_columns(blocks: Sequence[Block], pages: Mapping[int, Page]) ->
 def _is_chart(block: Block, pages: Mapping[int, Page]) -> bool:
     """Whether a paragraph is the text of a chart, whose labels and scale line up too."""
     middle = block.lines[len(block.lines) // 2]
-    return any(chart.contains(middle.box.mid_x, middle.box.mid_y) for chart in chart_boxes(pages[middle.page]))
+    page = pages[middle.page]
+    if has_plot(Box.around([line.box for line in block.lines if line.page == middle.page]), page):
+        return True
+    return any(chart.contains(middle.box.mid_x, middle.box.mid_y) for chart in chart_boxes(page))
 
 
 def _has_columns_of_figures(block: Block) -> bool:

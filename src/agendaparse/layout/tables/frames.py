@@ -1,9 +1,14 @@
-"""Take tables out of a frame: a table that only positions a paper's text, and has its real tables inside its cells."""
+"""Take tables out of a frame: a table that only positions a paper's text, and has its real tables inside its cells.
+
+A form stays a table, and is followed by the tables of figures that were in its cells.
+"""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import groupby
 
 from agendaparse.document import Tag
+from agendaparse.grammar.tables.inner_tables import is_table_in_form
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.tagged_cells import RunsAt, tagged_rows
@@ -19,10 +24,13 @@ def open_frames(tag: Tag, runs_at: RunsAt) -> None:
     if tag.role == "Table":
         rows = list(tagged_rows(tag))
         framing = {id(cells) for cells, _ in rows if _frames_table(cells, rows, runs_at)}
-        if not framing:
+        if framing:
+            tag.children = [*_parts(rows, framing, runs_at)]
+        elif inner := _take_inner_tables(rows, runs_at):
+            tag.children = [replace(tag), *inner]
+        else:
             return
         tag.role = "Div"
-        tag.children = [*_parts(rows, framing, runs_at)]
     for child in tag.children:
         if isinstance(child, Tag):
             open_frames(child, runs_at)
@@ -52,6 +60,20 @@ def _parts(rows: Sequence[_Row], framing: set[int], runs_at: RunsAt) -> Iterator
         else:
             parts = (Tag("THead" if is_header else "TBody", [Tag("TR", [*cells])]) for cells, is_header in members)
             yield Tag("Table", [*parts])
+
+
+def _take_inner_tables(rows: Sequence[_Row], runs_at: RunsAt) -> list[Tag]:
+    """Remove the tables of figures from the cells of a form, and return them."""
+    found = []
+    for cells, _ in rows:
+        for answer in cells[1:]:
+            for inner in list(tables_in(answer)):
+                texts = ([_text(cell, runs_at) for cell in row] for row, _ in tagged_rows(inner))
+                if is_table_in_form(_text(cells[0], runs_at), _text(answer, runs_at), texts):
+                    found.append(replace(inner))
+                    inner.role = "Div"
+                    inner.children = []
+    return found
 
 
 def _is_text(cells: Sequence[Tag], runs_at: RunsAt) -> bool:

@@ -18,7 +18,14 @@ from agendaparse.readers.html.item_table import read_item_table
 from agendaparse.readers.html.lists import Lists, printed_label
 from agendaparse.readers.html.pagers import has_pager
 from agendaparse.readers.html.styles import HtmlStyle, style_within
-from agendaparse.readers.html.tables import cells_in_order, continues_table, is_layout, make_table, read_icon
+from agendaparse.readers.html.tables import (
+    cells_in_order,
+    continues_table,
+    is_layout,
+    make_table,
+    read_icon,
+    take_inner_tables,
+)
 from agendaparse.readers.meeting_page.papers import MeetingPage
 from agendaparse.readers.numerals import BULLET
 from agendaparse.runtime.deadline import checkpoint
@@ -178,6 +185,7 @@ class HtmlFlow:
                 self._children(cell, style)
                 self._end_paragraph()
             return
+        inner_tables = take_inner_tables(element)
         table = make_table(element, _cell_blocks, self.page)
         for caption in element.iterchildren("caption"):
             self._children(caption, style)
@@ -188,6 +196,8 @@ class HtmlFlow:
             self.items[-1] = replace(last, cells=[*last.cells, *below])
         elif not self._in_furniture:
             self._append(table)
+        for inner in inner_tables:
+            self._table(inner, style)
 
     def _item_table(self, element: HtmlElement) -> bool:
         """Read the table if it lists the items of a meeting, and return whether it does."""

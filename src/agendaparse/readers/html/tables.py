@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Box, Cell, Given, Shape, Spans, Table
+from agendaparse.grammar.tables.inner_tables import is_table_in_form
 from agendaparse.grammar.values import parse_int
 from agendaparse.limits import check_table_size
 from agendaparse.readers.css import read_colour, style_of, words_of
@@ -86,6 +87,22 @@ def is_layout(element: HtmlElement) -> bool:
     if any(True for _ in element.iter("th")):
         return False
     return any(True for row in rows for cell in row for _ in cell.iter("table"))
+
+
+def take_inner_tables(element: HtmlElement) -> list[HtmlElement]:
+    """Remove the tables of figures from the cells of a form, and return them."""
+    if element.find(".//table") is None:
+        return []
+    found = []
+    for (label, *answers), _ in rows_of(element):
+        for answer in answers:
+            for inner in (table for table in answer.iter("table") if next(table.iterancestors("table")) is element):
+                rows = ([cell_text(cell) for cell in row] for row, _ in rows_of(inner))
+                if is_table_in_form(cell_text(label), cell_text(answer), rows):
+                    found.append(inner)
+    for inner in found:
+        inner.drop_tree()
+    return found
 
 
 def cells_in_order(element: HtmlElement) -> Iterator[HtmlElement]:
