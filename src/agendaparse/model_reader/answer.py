@@ -132,6 +132,13 @@ class Contact(BaseModel):
     email: Pointer | None = None
 
 
+class Consideration(BaseModel):
+    """A further body that a report goes to."""
+
+    body: Pointer | None = None
+    date: Pointer | None = None
+
+
 class AgendaItem(BaseModel):
     """An item of an agenda."""
 
@@ -173,6 +180,7 @@ class PaperAnswer(BaseModel):
     items: list[MinuteItem] | None = None
     title: Pointer | None = None
     author: Pointer | None = None
+    also_considered_by: list[Consideration] | None = None
     key_decision: Choice[bool] = None
     key_decision_words: Pointer | None = None
     recommendations: list[Pointer] | None = None

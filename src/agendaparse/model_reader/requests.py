@@ -13,12 +13,12 @@ from agendaparse.document import PageLayout
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.model_reader import prompts
 from agendaparse.model_reader.answer import Answer, PaperAnswer, StartsAnswer, strict_schema
+from agendaparse.model_reader.excerpts import excerpt_of
 from agendaparse.model_reader.text import NumberedEntry, NumberedText, entries_of, render
 
 HASH_CHARS = 20  # of the file's SHA-256 in a key
 WINDOW_PAGES = 8  # the last is also the first of the next window
 PAGE_CHARS = 3_000  # that count as a page in a source without pages
-OPENING_PAGES = 3  # of a long report
 STARTS_PAGES = 60  # in one request for the starts of papers
 TOP_BLOCKS = 12  # shown of each page there
 TOP_BLOCK_CHARS = 100
@@ -30,8 +30,6 @@ _KEY = regex.compile(
     regex.VERBOSE,
 )
 _TEXT_HEADING = "\n# The text\n\n"
-_REPORT_CUE = regex.compile(r"recommendation|argymhell|\bcontact|report author|is asked to", regex.IGNORECASE)
-_MAX_CUE_OFFSET = 40  # characters into a block, within which a cue is a heading or label
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,13 +98,15 @@ class Question:
         requests: One request, or one for each window.
         entries: The text in which the quotes of the answers are looked for.
         pages: Its PDF pages; None in a source without pages.
-        cuts: The number of the last entry of each window that ends before the paper does.
+        cuts: The number of each entry after which a window ends, or an excerpt cuts the recommendations.
+        left_out: The numbers of the entries that an excerpt does not show.
     """
 
     requests: Sequence[Request]
     entries: Sequence[NumberedEntry]
     pages: range | None
     cuts: Collection[int] = ()
+    left_out: Collection[int] = ()
 
     @cached_property
     def text(self) -> NumberedText:
@@ -134,7 +134,7 @@ def paper_question(
     if len(by_page) <= WINDOW_PAGES:
         return Question([_request(str(key), prompts.PAPER, list(chain(*by_page)))], entries, pages)
     if excerpt:
-        return Question([_request(str(key._replace(excerpt=True)), prompts.PAPER, _excerpt(by_page))], entries, pages)
+        return _excerpt_question(key._replace(excerpt=True), by_page, entries)
     requests: list[Request] = []
     ends = []
     for part, first in enumerate(window_starts(len(by_page)), 1):
@@ -143,6 +143,16 @@ def paper_question(
             requests.append(_request(str(key._replace(part=part)), instructions, shown))
             ends.append(shown[-1].number)
     return Question(requests, entries, pages, cuts=ends[:-1])
+
+
+def _excerpt_question(
+    key: Key, by_page: Sequence[Sequence[NumberedEntry]], entries: Sequence[NumberedEntry]
+) -> Question:
+    """The request for a long report. It says so if it has only some of the recommendations."""
+    shown, cuts = excerpt_of(by_page)
+    request = _request(str(key), prompts.CUT_REPORT if cuts else prompts.PAPER, shown)
+    left_out = {entry.number for entry in entries}.difference(entry.number for entry in shown)
+    return Question([request], entries, key.pages, cuts, left_out)
 
 
 def window_starts(page_count: int) -> range:
@@ -198,18 +208,6 @@ def _runs(entries: Iterable[NumberedEntry]) -> Iterator[list[NumberedEntry]]:
         run.append(entry)
         size += len(entry.text)
     yield run
-
-
-def _excerpt(by_page: Sequence[Sequence[NumberedEntry]]) -> list[NumberedEntry]:
-    """The opening pages, the last page, and each page with a cue and the one after it, up to a limit."""
-    cued = [index for index, page in enumerate(by_page) if any(map(_has_report_cue, page))]
-    wanted = [*range(OPENING_PAGES), len(by_page) - 1, *(near for index in cued for near in (index, index + 1))]
-    chosen = [index for index in dict.fromkeys(wanted) if index < len(by_page)][: WINDOW_PAGES + OPENING_PAGES]
-    return [entry for index in sorted(chosen) for entry in by_page[index]]
-
-
-def _has_report_cue(entry: NumberedEntry) -> bool:
-    return _REPORT_CUE.search(entry.text[:_MAX_CUE_OFFSET]) is not None
 
 
 def _top_of(page: PageLayout, first: int) -> list[NumberedEntry]:

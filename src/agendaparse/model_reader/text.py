@@ -7,9 +7,10 @@ from functools import cached_property
 from itertools import accumulate, pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Block, Box, Item, PageLayout, SourceLine
+from agendaparse.document import Block, Box, Item, PageLayout, SourceLine, Table
 from agendaparse.document.blocks import boxes_by_page
 from agendaparse.document.line_search import lines_with
+from agendaparse.document.rows import with_positions
 from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
@@ -18,6 +19,8 @@ from agendaparse.utils.grouping import group_pairs
 
 Location = tuple[int | None, Box | None]
 """A page and a box on it."""
+
+FILE_TITLE = "file title"  # the hint of the title in a file's properties
 
 _WORD = regex.compile(r"\p{L}[\p{L}\p{M}]*|\p{N}+")
 _BRACKETED_NUMBER = regex.compile(r"\[(?=\s*\d)")
@@ -40,6 +43,7 @@ class NumberedEntry:
         empty_cells: The number of empty cells directly before it in its row.
         source_lines: The lines of a text file that a running head or logo is from.
         beside: The block that it is a note on, such as the paragraph beside the owner of an action.
+        table: The table that it is in.
     """
 
     number: int
@@ -52,6 +56,7 @@ class NumberedEntry:
     empty_cells: int = 0
     source_lines: tuple[SourceLine, ...] = ()
     beside: Block | None = None
+    table: Table | None = None
 
 
 class Position(NamedTuple):
@@ -282,7 +287,7 @@ def entries_of(
     """
     shown = page.number if paged else None
     around = [
-        (properties.get("Title"), None, "file title", None, ()),
+        (properties.get("Title"), None, FILE_TITLE, None, ()),
         *((image.alt, shown, "logo", image.box, image.source_lines) for image in page.images),
         *((margin.text, shown, "margin", margin.box, margin.source_lines) for margin in page.furniture),
     ]
@@ -292,6 +297,7 @@ def entries_of(
             entries.append(
                 NumberedEntry(first + len(entries), " ".join(text.split()), number, hint, box=box, source_lines=lines)
             )
+    tables = {id(block): position.table for block, position in with_positions(items)}
     for block, same_row, empty_cells, beside in blocks_in_rows(items):
         if text := " ".join(block.full_text.split()):
             number = block.first_page if paged else None
@@ -304,6 +310,7 @@ def entries_of(
                 same_row=same_row,
                 empty_cells=empty_cells,
                 beside=beside,
+                table=tables[id(block)],
             )
             entries.append(entry)
     return entries

@@ -72,8 +72,8 @@ class ModelUse(Model):
         default=(),
         description=(
             "The parts that the model chose: any of 'start' (the first page of the paper), 'kind', 'heading', "
-            "'membership', 'agenda', 'attendance', 'items', 'recommendations', 'contacts' and 'applications'. "
-            "The rules chose the others."
+            "'membership', 'agenda', 'attendance', 'items', 'recommendations', 'contacts', 'applications' and "
+            "'also_considered_by'. The rules chose the others."
         ),
     )
 

@@ -3,25 +3,23 @@
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
-from itertools import pairwise
 from typing import Any, Literal, cast, get_args
 
 from agendaparse import models
 from agendaparse.grammar.applications.outcomes import read_outcome
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, attendance_label
 from agendaparse.grammar.capitals import name_case
-from agendaparse.grammar.decisions.clauses import split_clauses
 from agendaparse.grammar.decisions.cues import find_cues, opening_cue
 from agendaparse.grammar.decisions.kinds import decision_kind, recommended_to
 from agendaparse.grammar.decisions.paragraph_kinds import is_operative
 from agendaparse.grammar.decisions.predicates import has_past_form
 from agendaparse.grammar.decisions.sentences import is_remark
 from agendaparse.grammar.names.parse import parse_role
-from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.grammar.sentences import sentences
 from agendaparse.model_reader import answer
 from agendaparse.model_reader.ground import values
 from agendaparse.model_reader.ground.builder import RecordBuilder
+from agendaparse.model_reader.ground.clauses import clauses_in
 from agendaparse.model_reader.ground.interests import ground_declarations
 from agendaparse.model_reader.ground.motions import ground_motions
 from agendaparse.model_reader.ground.placed import Placed, placed_at
@@ -259,26 +257,3 @@ def resolution_of(
 
     classified = tuple(models.ResolutionClause(**dict(clause), **classify(clause.text)) for clause in clauses)
     return models.Resolution(text=text, basis=basis, clauses=classified, **classify(text))
-
-
-def clauses_in(span: Span, ground: Grounder) -> list[models.Clause]:
-    """The clauses of a text: its outermost lettered or numbered items, else labels inside it, else its bullets."""
-    blocks = [fragment.entry.block if fragment.start == 0 else None for fragment in span.fragments]
-    labelled = [(index, block) for index, block in enumerate(blocks) if block and block.numeral and not block.bullet]
-    if not labelled and not split_clauses(span.text):
-        labelled = [(index, block) for index, block in enumerate(blocks) if block and block.bullet]
-    outermost = min((block.level for _, block in labelled), default=0)
-    starts = [(index, block) for index, block in labelled if block.level == outermost]
-    if len(starts) < 2:
-        return [
-            models.Clause(label=clause.label, text=clause.text, where=ground.where(span))
-            for clause in split_clauses(span.text)
-        ]
-    clauses = []
-    for (first, block), (end, _) in pairwise([*starts, (len(blocks), starts[0][1])]):
-        part = Span(span.fragments[first:end])
-        text = part.text.removeprefix(block.label or "").strip()
-        clauses.append(
-            models.Clause(label=BULLET if block.bullet else block.numeral or "", text=text, where=ground.where(part))
-        )
-    return clauses

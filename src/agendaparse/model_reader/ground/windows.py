@@ -10,7 +10,8 @@ from typing import Any
 
 from agendaparse.grammar.debates.pairing import repeats
 from agendaparse.grammar.names.person import same_person
-from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, clauses_in, resolution_of
+from agendaparse.model_reader.ground.clauses import clauses_in
+from agendaparse.model_reader.ground.minutes import ItemDraft, ItemField, resolution_of
 from agendaparse.model_reader.ground.motions import SIDES, is_blank
 from agendaparse.model_reader.ground.placed import Placed, wording_in
 from agendaparse.model_reader.ground.values import Grounder

@@ -18,6 +18,7 @@ _ASKED: Final[dict[type[models.Record], tuple[str, ...]]] = {
     models.AgendaItem: ("number", "title", "level", "pages"),
     models.Application: ("reference", "site", "proposal", "outcome", "outcome_raw"),
     models.Attendance: ("person", "status", "role", "position", "substituting_for"),
+    models.Consideration: ("body", "date"),
     models.Contact: ("name", "role", "telephone", "email"),
     models.Declaration: ("person", "who", "interest", "kind", "items", "withdrew"),
     models.Member: ("person", "role"),

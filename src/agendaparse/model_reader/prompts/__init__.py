@@ -8,4 +8,5 @@ def _read(name: str) -> str:
 
 
 PAPER, STARTS = (_read(name).replace("{pointers}\n", _read("pointers")) for name in ("paper", "starts"))
+CUT_REPORT = f"{PAPER}\n{_read('cut_report')}"
 LATER_PART = f"{PAPER}\n{_read('later_part')}"
