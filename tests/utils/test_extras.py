@@ -65,6 +65,12 @@ def test_a_missing_extra_has_both_released_classes(released, monkeypatch):
         raise ModuleNotFoundError(name="pyarrow")
 
 
+def test_no_extra_is_recommended_for_a_missing_standard_module():
+    with pytest.raises(ImportError, match=r"built without \(_zstd\)") as raised, archive_needed():
+        raise ModuleNotFoundError(name="_zstd")
+    assert "extra" not in f"{raised.value} {raised.value.remedy}"
+
+
 def test_the_command_is_quoted_for_any_shell():
     assert install_command("ocr") == 'pip install "numpy>=2.6" "opencv-python-headless>=5"'
 

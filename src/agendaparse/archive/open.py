@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
@@ -23,6 +24,12 @@ def archive_needed(features: str = "Archives and exports") -> Iterator[None]:
     except MissingExtraError:  # it names its own extra
         raise
     except ImportError as error:
+        if (error.name or "").partition(".")[0] in sys.stdlib_module_names:
+            raise MissingExtraError(
+                f"{features} need a standard module that this Python was built without ({error.name}).",
+                remedy="Use a complete Python, such as one from python.org or uv. To build one with Zstandard (_zstd), "
+                "first install the headers of libzstd.",
+            ) from error
         raise MissingExtraError(
             f"{features} need a library that is not installed ({error.name}).",
             remedy=how_to_install("archive"),
