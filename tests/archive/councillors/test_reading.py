@@ -452,6 +452,22 @@ def saved_workbook(folder, *rows):
     return book.active, read_back
 
 
+def test_a_name_that_is_merged_down_is_one_councillor_unless_its_rows_differ(tmp_path):
+    rows = (
+        ["Name", "Party", "Contact"], ["Ann Ash", "Tide", "Hall"], [None, None, "Mondays"], [None, None, "By post"],
+        ["Bo Elm", "Tide"], [None, "Reed"],
+    )  # fmt: skip
+    sheet, read_back = saved_workbook(tmp_path, *rows)
+    sheet.merge_cells("A2:A4")
+    sheet.merge_cells("A5:A6")
+    assert [term[:2] for term in read_back()] == [("Ann Ash", "Tide"), ("Bo Elm", "Tide"), ("Bo Elm", "Reed")]
+
+
+def test_a_carriage_return_in_a_cell_is_white_space(tmp_path):
+    _, read_back = saved_workbook(tmp_path, ["Name", "Party"], ["Ann Ash_x000D_\n", "Tide_x000D_\n"])
+    assert [term[:2] for term in read_back()] == [("Ann Ash", "Tide")]
+
+
 def test_a_cell_that_is_merged_down_is_in_each_row(tmp_path):
     rows = (["Councillors"], ["Name", "Party", "Ward"], ["Ann Ash", "Tide", "Quay"], ["Bo Elm"], ["Cy Oak", "Reed"])
     sheet, read_back = saved_workbook(tmp_path, *rows)

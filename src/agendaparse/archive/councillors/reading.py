@@ -54,6 +54,7 @@ def read_councillors(source: Any) -> ReadList:
     headers = {field: " ".join(header[at].split()) for field, at in columns.items()}
     numbered = ((number, {field: row[at] for field, at in columns.items() if row[at]}) for number, row in body.items())
     named = [(number, cells) for number, cells in numbered if _is_name(cells.get("name") or cells.get("surname", ""))]
+    named = _without_continuations(named)
     rows = [_checked(cells, number, headers) for number, cells in named if _has_seat(cells, number, headers)]
     if not rows:
         raise refusal(f"has nobody in it{' who was elected to a council' if 'elected' in columns else ''}")
@@ -76,6 +77,15 @@ def _rows_below(header: list[str], sheet: Sheet) -> Iterator[tuple[int, list[str
         cells = [cell.strip() for cell in row] + [""] * (len(header) - len(row))
         if not any(cell in titles and field_of(name) in NAME_FIELDS for name, cell in zip(header, cells, strict=False)):
             yield number, cells
+
+
+def _without_continuations(rows: Sequence[tuple[int, Cells]]) -> list[tuple[int, Cells]]:
+    """Leave out each row that adds nothing to the one above, as when a name is merged beside an address."""
+    kept: list[tuple[int, Cells]] = []
+    for number, cells in rows:
+        if not (kept and cells.items() <= kept[-1][1].items()):
+            kept.append((number, cells))
+    return kept
 
 
 def _choose_columns(header: Sequence[str], rows: Sequence[Sequence[str]]) -> dict[str, int]:

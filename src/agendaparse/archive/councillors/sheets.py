@@ -104,12 +104,14 @@ def _cells(worksheet: Any, markup: IO[bytes]) -> Sheet:
 
 def _as_shown(cell: Any) -> str:
     """The text of a cell. Excel stores a month or a year as its first day, and only the format says which it is."""
+    from openpyxl.utils.escape import unescape
+
     value = cell.value
     if isinstance(value, dt.date):
         codes = _NOT_DATE_CODES.sub("", cell.number_format).lower()
         if "y" in codes and "d" not in codes:
             return f"{value:%Y-%m}" if "m" in codes else f"{value:%Y}"
-    return "" if value is None else str(value)
+    return "" if value is None else str(unescape(str(value)))  # a carriage return is stored as "_x000D_"
 
 
 def _merged_ranges(markup: IO[bytes]) -> list[str]:
