@@ -30,6 +30,7 @@ from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.readers import Engine, Form, Ocr, Tables, is_pdf, read
 from agendaparse.readers.html.web_archive import encode_text
+from agendaparse.readers.kept_documents import read_once
 from agendaparse.readers.mail import is_mail
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, open_source
@@ -254,7 +255,8 @@ class FileParser:
             if self.pages is None and self.corrections is None and reader is None and is_pdf(opened, self.form):
                 pack = self._parse_front(opened, table_reader, on_page, is_merged=is_merged)
             if pack is None:
-                layout = _layout_of(self._read(opened, self.pages, self.ocr, on_page), table_reader)
+                read_file = partial(self._read, opened, self.pages, self.ocr, on_page)
+                layout = _layout_of(read_once(opened, read_file), table_reader)
                 pack = run_stages(layout, reader=reader, model_parts=self.parts, expected=self.expected).pack
                 del layout  # or the collector would scan all of its objects as soon as it resumes
         if self.corrections is None:

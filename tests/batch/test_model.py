@@ -3,13 +3,13 @@
 import json
 import signal
 import threading
-from dataclasses import fields
+from dataclasses import fields, replace
 from email.message import EmailMessage
 
 import pytest
 
 import agendaparse
-from agendaparse import ModelError
+from agendaparse import ModelError, api
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch.jobs import Job, Setup
 from agendaparse.batch.model import ModelSetup
@@ -17,6 +17,7 @@ from agendaparse.batch.progress import Progress
 from agendaparse.batch.work import parse_job
 from agendaparse.cli.batch import _closing_lines
 from agendaparse.model_reader.settings import ModelSettings
+from agendaparse.readers import read
 from tests.batch.stand_ins import run_batch
 from tests.display.private_papers import AGENDA, PUBLIC, SECRET, report
 from tests.model_reader.chat_server import answering, chat_server, error
@@ -86,6 +87,30 @@ def test_a_wrong_key_stops_the_run_at_once(run):
     with chat_server(lambda body: error(401, "No")) as server, pytest.raises(ModelError, match="refused the key"):
         run(server, concurrent_requests=1)
     assert len(server.seen) == 1
+
+
+def test_a_wrong_key_is_reported_before_a_large_folder_is_parsed(run, tmp_path):
+    for day in range(PAPERS + 1, 25):
+        (tmp_path / "papers" / f"{day}.md").write_text(UNFAMILIAR.replace("4 March", f"{day} March"), "utf8")
+    with chat_server(lambda body: error(401, "No")) as server, pytest.raises(ModelError, match="refused the key"):
+        run(server)
+    assert len(server.seen) == 1
+    assert len(agendaparse.open_archive(tmp_path / "archive").tables["files"]) < 24
+
+
+def test_a_file_is_read_once_and_its_document_is_then_deleted(tmp_path, monkeypatch):
+    reads = []
+    monkeypatch.setattr(api, "read", lambda *args, **options: reads.append(args) or read(*args, **options))
+    (paper := tmp_path / "paper.md").write_text(UNFAMILIAR, "utf8")
+    (documents := tmp_path / "documents").mkdir()
+    store = open_store(tmp_path / "archive", create=True)
+    model = ModelSetup.of(ModelSettings("manual"), store)
+    job = Job("1", str(paper), paper.name, None)
+    parse_job(job, Setup(store, "1", model=replace(model, may_ask=False, settled={}), documents=documents))
+    waiting = parse_job(job, Setup(store, "1", model=model, documents=documents))
+    answered = replace(model, settled={request.key: None for request in waiting.requests})
+    assert parse_job(job, Setup(store, "1", model=answered, documents=documents)).status == "parsed"
+    assert (len(reads), list(documents.iterdir())) == (1, [])
 
 
 def test_a_failing_server_stops_no_file_and_is_asked_again(run, tmp_path):

@@ -7,6 +7,7 @@ import hashlib
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, fields
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, Final
 
 from agendaparse.version import CORRECTED
@@ -73,6 +74,7 @@ class Setup:
         may_stop_ocr: Whether to store a partial result if time runs out. False for a file that has a whole one.
         removed: The hashes of removed papers, by which a file that was saved anew is known after its parse.
         restore_removed: Whether to add such a file again.
+        documents: The temporary folder in which what was read from each file waits for a model's answers.
     """
 
     store: Store
@@ -88,6 +90,7 @@ class Setup:
     may_stop_ocr: bool = True
     removed: frozenset[str] = frozenset()
     restore_removed: bool = False
+    documents: Path | None = None
 
     def version_for(self, pack: str | None) -> str:
         """The value of `files.version` for a paper: the parser version, and marks of the model and its corrections."""

@@ -1,7 +1,8 @@
 """The model reader in a batch. Only a run that names a model, or whose archive has answers, imports this.
 
 A run has two rounds, because one file may close the item of another. The first asks nothing: it stores and links all
-files. The second parses again those that lack answers, now knowing which of them are exempt.
+files. The second parses again those that lack answers, now knowing which of them are exempt. It starts from
+the documents that the first has read (`readers/kept_documents.py`).
 
 Workers never call the model. One that lacks an answer gives up and returns its requests. The main process asks, stores
 the answers and submits the file again. So waiting costs no worker and no parse time, and the key stays in one process.
@@ -121,6 +122,7 @@ class WaitingFiles[T]:
         """Start with none."""
         self._store = store
         self._asker = asker
+        self._is_key_checked = False
         self._files: dict[str, tuple[Waiting, T, dict[str, Future[Unanswered | None]]]] = {}
 
     @property
@@ -131,6 +133,12 @@ class WaitingFiles[T]:
     def __len__(self) -> int:
         """Count the files."""
         return len(self._files)
+
+    def check_key(self) -> None:
+        """Raise a `ModelError` if the server refuses the key. It is asked only the first time."""
+        if not self._is_key_checked:
+            self._is_key_checked = True
+            self._asker.check_key()
 
     def futures(self) -> list[Future[Unanswered | None]]:
         """The requests that are not finished."""

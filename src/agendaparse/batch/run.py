@@ -8,6 +8,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
+from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.archive.councillors.listing import CouncillorList, store_list
@@ -44,7 +46,7 @@ from agendaparse.archive.syncing import delete_repeats
 from agendaparse.archive.writing.locations import update_locations
 from agendaparse.archive.writing.writer import remove_files, set_council
 from agendaparse.batch.displays import summary_view
-from agendaparse.batch.engines import Engine
+from agendaparse.batch.engines import Engine, Local
 from agendaparse.batch.jobs import MODELLED, PROFILED, Job, Outcome, Setup, Waiting, mark_in
 from agendaparse.batch.locations import MissingPapers, archived_files
 from agendaparse.batch.lost_results import LostResults
@@ -70,6 +72,7 @@ FILES_PER_CHUNK = 64
 """Default number of files that are committed together."""
 
 _JOBS_PER_WORKER = 3  # submitted ahead, so that no worker waits
+_FILES_BEFORE_CHECK = 5  # that lack answers, before the key is checked; with fewer, their requests soon show it
 _POLL_SECONDS = 0.25  # between checks for an interruption
 
 
@@ -251,8 +254,8 @@ class BatchRun:
             UsageError: Another run is writing to it.
         """
         store = self._setup.store
-        with locked(store) as token, _handle_interrupts(self):
-            self._setup = replace(self._setup, run=token)
+        with locked(store) as token, _handle_interrupts(self), self._folder_of_documents() as documents:
+            self._setup = replace(self._setup, run=token, documents=documents)
             found = list(found) if self._councillors else found  # a list may be only for these papers
             found = self._repair(found, may_drop=redo)
             catalogue = remove_passwords(delete_repeats(store, token), token)
@@ -298,6 +301,15 @@ class BatchRun:
         if still_lost and not self._summary.interrupted:
             self._lost.report(still_lost, self._progress.note)
         return self._summary
+
+    @contextmanager
+    def _folder_of_documents(self) -> Iterator[Path | None]:
+        """A private folder for a run that may parse its files again. The workers of a cluster could not share it."""
+        if self._model_queue is None or not isinstance(self._engine, Local):
+            yield None
+            return
+        with TemporaryDirectory(prefix="agendaparse-", ignore_cleanup_errors=True) as folder:
+            yield Path(folder)
 
     def _known_files(
         self, catalogue: Catalogue, marks: Mapping[str, str], *, redo: bool = False, retry: bool = False
@@ -417,6 +429,8 @@ class BatchRun:
                 else:
                     self._start(item)
             self._collect()
+            if self._model_queue is not None and self._linked is None and len(self._unasked) >= _FILES_BEFORE_CHECK:
+                self._model_queue.check_key()
             if self._waiting:
                 for waiting, chunk in self._waiting.take_ready():
                     setup = replace(self._setup_for(waiting.job), model=waiting.model)

@@ -1,6 +1,7 @@
 """The functions that workers run, on every engine: hash, parse, commit and link."""
 
 import logging
+import shutil
 import sys
 import time
 from collections.abc import Callable
@@ -25,6 +26,7 @@ from agendaparse.matching.copies.files import print_hash
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.checks.profile_entries import unmatched_in
 from agendaparse.readers import FORMS
+from agendaparse.readers.kept_documents import keeping_documents
 from agendaparse.runtime.ocr_monitor import OUT_OF_TIME, monitoring_ocr
 from agendaparse.tabular.collect import Row
 
@@ -80,13 +82,14 @@ def process(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
 def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
     """Parse a file in the current process, and write its JSON and outcome to the archive."""
     started = time.monotonic()
+    documents = setup.documents / job.id if setup.documents else None
     try:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
         modelled = {"model": setup.model.reader} if setup.model else {}
         file, url = fetch(job.url or job.found_at or job.source, job.name, setup.budget.seconds)
         budget = OcrBudget(job.id, setup.budget, started, may_stop=setup.may_stop_ocr, is_retry=attempt > 1)
-        with monitoring_ocr(budget):
+        with monitoring_ocr(budget), keeping_documents(documents):
             pack = resolve_name(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
         if _stays_removed(pack, setup):
             return Outcome(job, "removed")
@@ -106,6 +109,8 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         if fuller is None:
             setup.store.write(name, data)
         outcome = parsed_outcome(job, setup, version, fuller or pack)
+    if documents and setup.model and (setup.model.may_ask or setup.model.is_complete):  # it is not parsed again
+        shutil.rmtree(documents, ignore_errors=True)
     outcome = replace(outcome, attempts=attempt, seconds=round(time.monotonic() - started, 3), peak_mb=_peak_mb())
     setup.store.write(staged_name(job.id), outcome.to_json())
     return outcome

@@ -98,6 +98,11 @@ class Asker(AbstractContextManager["Asker"]):
         futures = {request.key: self.submit(request) for request in requests}
         return {key: reason for key, future in futures.items() if (reason := result_of(future)) is not None}
 
+    def check_key(self) -> None:
+        """Raise a `ModelError` if requests may be sent, and the server refuses the key."""
+        if self._server is not None and self._settings.max_requests != 0:
+            self._server.check_key()
+
     def _serve(self) -> None:
         while (task := self._queue.get()) is not None and not self._closed:
             request, future = task

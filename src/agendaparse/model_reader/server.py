@@ -29,6 +29,7 @@ UNSET = "none"  # as the value of the last two, leaves the choice to the server
 TIMEOUT_SECONDS = 600.0  # for one attempt, and for the server to load its model
 MAX_TOKENS = 16_000  # of a reply, with any reasoning
 RETRIES = 2
+KEY_CHECK_SECONDS = 10.0
 RETRY_SECONDS = 0.5  # before the first retry; it doubles for each
 LOADING_RETRY_SECONDS = 2.0
 RATE_RETRIES = 5
@@ -130,6 +131,21 @@ class Server:
                 f"{self._host} read only {result.input_tokens:,} tokens of the request. {_LARGER_CONTEXT}"
             )
         return replace(result, text=self._without_key(result.text))
+
+    def check_key(self) -> None:
+        """Raise a `ModelError` if the server refuses the key. The request has no message, so it costs nothing."""
+        import openai
+
+        try:
+            self._client.chat.completions.with_raw_response.create(
+                model=self._model, messages=[], extra_headers=self._headers, timeout=KEY_CHECK_SECONDS
+            )
+        except openai.APIStatusError as error:
+            failure = Failure.of(error.status_code, error.body or error.message, error.response.headers)
+            if failure.cause == "key":
+                raise self._error(failure) from None
+        except openai.APIError:
+            pass  # the real requests will say what is wrong
 
     def status(self) -> str:
         """Describe what is awaited."""
