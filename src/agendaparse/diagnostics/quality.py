@@ -21,7 +21,7 @@ ENTRIES = (
         "nothing-recognised",
         "warning",
         "The file is blank, or no meeting, minutes, report, RAG table or work plan was found in it. It is only "
-        "`info` for a page or two that do not start like a meeting's paper, such as a letter.",
+        "`info` for an appendix, or a page or two such as a letter, that does not start like a meeting's paper.",
         "Check whether it is a council paper. Its text is in `sections`.",
     ),
     CatalogueEntry(

@@ -64,6 +64,29 @@ def test_text_without_records_is_a_warning_if_it_may_be_a_meetings_paper(start, 
     assert bool(reasons(text)) == (severity == "warning")
 
 
+@pytest.mark.parametrize(
+    ("name", "heading", "needs_review"),
+    [
+        ("swifts.txt", "Swifts", True),
+        ("swifts.txt", "Appendix C: Swifts", False),
+        ("Appendix C.txt", "Swifts", False),
+        ("Appendix C.txt", "Risk register", True),
+    ],
+)
+def test_a_long_file_without_records_needs_review_unless_it_is_an_appendix(name, heading, needs_review):
+    pages = [f"The {birds} came back early this year, and nested under the eaves of the mill. " * 3 for birds in "ABC"]
+    pack = agendaparse.parse((f"{heading}\n\n" + "\f".join(pages)).encode(), name=name)
+    assert pack.quality.needs_review == needs_review
+
+
+@pytest.mark.parametrize("lead", ["Chair", "Chairman"])
+def test_the_chair_as_the_lead_of_an_item_is_no_membership(lead):
+    rows = [f"1.|Welcome and apologies|{lead}", "2.|Better Care Fund|Ruth Amos", "3.|Falls Strategy|Dr Alan Wu"]
+    table = "\n".join(f"|{row}|" for row in ("No.|Item|Lead", "---|---|---", *rows))
+    pack = agendaparse.parse_text(f"# Health Board\n\nDate: Tuesday 4 June 2030\n\n## Agenda\n\n{table}")
+    assert (len(pack.agenda), pack.quality.reasons) == (3, ())
+
+
 def test_a_section_has_the_reasons_of_its_own_pages_most_serious_first():
     sections = tuple(Section(kind="report", first_page=page, last_page=page) for page in (1, 2))
     codes = ("unclaimed-text", "table-uncertain", "field-missing", "page-unreadable")

@@ -11,6 +11,7 @@ from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.sentences import has_finite_verb
+from agendaparse.matching.papers import appendix_heading
 from agendaparse.models import AgendaPack, Diagnostic, Section
 from agendaparse.pipeline.checks.completeness.findings import quoted
 from agendaparse.pipeline.checks.completeness.printed import count_cues, lines_of
@@ -71,8 +72,7 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
     """Report a file without records, minutes taken for another kind, and papers that may be part of the one before."""
     if not (pack.meeting or pack.agenda or pack.minutes or pack.reports or pack.rag_tables or pack.work_plans):
         if words := " ".join(section.text for section in pack.sections).split():
-            is_long = max(section.last_page or 0 for section in pack.sections) >= MIN_PAGES
-            yield _unrecognised(words, expects_records=is_long or _is_page_about_meetings(pack))
+            yield _unrecognised(words, expects_records=_is_long_paper(pack) or _is_page_about_meetings(pack))
         elif not any(diagnostic.severity == "error" for diagnostic in pack.diagnostics):  # that would say why
             message = "The pages that were read have no words, apart from any headers and footers."
             yield Diagnostic(code="nothing-recognised", message=message, counts={"words": 0})
@@ -105,6 +105,12 @@ def _is_plainly_separate(before: Section, paper: Section) -> bool:
     return any(Mark.CLOSE in marks_in(line) for line in lines_of(before.blocks[-CLOSING_BLOCKS:]))
 
 
+def _is_long_paper(pack: AgendaPack) -> bool:
+    """Whether a file is too long for a letter or a notice. An appendix of any length is mostly just text and tables."""
+    pages = max(section.last_page or 0 for section in pack.sections)
+    return pages >= MIN_PAGES and appendix_heading(pack) is None
+
+
 def _is_page_about_meetings(pack: AgendaPack) -> bool:
     """Whether a web page has the title or a heading of a meeting's. Its first words may be any menu."""
     if pack.source.media_type != "text/html":
@@ -114,7 +120,7 @@ def _is_page_about_meetings(pack: AgendaPack) -> bool:
 
 
 def _unrecognised(words: Sequence[str], *, expects_records: bool) -> Diagnostic:
-    """Report a file without records. For a short one it is only `info`, unless that starts like a meeting's paper."""
+    """Report a file without records. If none are expected it is only `info`, unless it starts like a meeting's."""
     is_expected = expects_records or (len(words) >= MIN_WORDS and _promises_records(words))
     length = f"{len(words)} {plural('word', len(words))}"
     return Diagnostic(

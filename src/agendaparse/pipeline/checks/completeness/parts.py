@@ -5,6 +5,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions.paragraph_kinds import is_proceedings
 from agendaparse.grammar.listed import IGNORED_COLUMNS
+from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks, is_typed_row
 from agendaparse.grammar.tables.colours import GRADES
@@ -23,6 +25,7 @@ _OUTCOME = regex.compile(  # not verbose, because `_MINUTED` embeds it
     r"|meeting (?:was )?(?:closed|ended|concluded))"  # "The meeting closed at 9 pm"
 )
 _MINUTED = regex.compile(rf"{_OUTCOME.pattern}|\b(?:minutes?|apologies|agreed)\b")
+_CHAIR_AS_LEAD = regex.compile(rf"(?i)(?:\(|[-–|] |\t){CHAIR}\b")
 _PROBLEMS: dict[MarkedPart, str] = {
     "membership": "A membership list seems to start at {}, but it gave no members.",
     "agenda": "An agenda seems to start at {}, but it gave no agenda items.",
@@ -82,7 +85,17 @@ def _lost_membership(pack: AgendaPack, section: Section, lines: Sequence[str]) -
         return
     front = _front_lines(pack, section, lines, "membership")
     if section.kind != "minutes" or pack.agenda or any(find_marks("agenda", front)):  # otherwise they attended
-        yield from find_marks("membership", front)
+        yield from (mark for mark in find_marks("membership", front) if not _is_led_by_chair(mark.text, pack.agenda))
+
+
+def _is_led_by_chair(line: str, agenda: Iterable[AgendaItem]) -> bool:
+    """Whether a line is an item of the agenda with "Chair" as its lead, unlike a numbered "Ann Ash (Chair)"."""
+    lead = _CHAIR_AS_LEAD.search(line)
+    if lead is None:
+        return False
+    above = key_of(line[: lead.start()])
+    titles = (_CHAIR_AS_LEAD.split(item.title)[0] for item in agenda)
+    return any(key_of(title) and key_of(title) in above and not is_person_name(title) for title in titles)
 
 
 def _lost_agenda(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
