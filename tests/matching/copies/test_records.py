@@ -75,6 +75,16 @@ def test_minutes_are_preferred_to_a_notice_of_decisions():
     assert [one.text for found in pack.minutes for one in found.decisions()] == ["that it be let."]
 
 
+@pytest.mark.parametrize(
+    ("heading", "name"), [("Decision Notice", "a"), ("Decision Notice\n\nFINAL", "a"), ("", "Decisions 4 June Cabinet")]
+)
+def test_a_notice_of_decisions_is_no_rival_of_draft_minutes(heading, name):
+    notice = minutes({"Pier": "the pier be let for a year"}, top=heading)
+    pack = merged(notice, minutes({"Pier": "it be let"}, top="DRAFT"), names=(name, "Minutes and decisions"))
+    assert [one.text for found in pack.minutes for one in found.decisions()] == ["that it be let."]
+    assert not has_conflict(pack)
+
+
 def test_the_record_of_a_decision_is_not_an_edition_of_its_report():
     pack = parsed(report("Pier", "it be let"))
     record = pack.reports[0].model_copy(update={"recommendations": (), "decision": "That it be let."})

@@ -13,6 +13,7 @@ from agendaparse.grammar.meetings.editions import (
     edition_marks,
     is_addendum,
     is_decision_notice,
+    is_notice_by_name,
     marks_in_name,
 )
 from agendaparse.grammar.meetings.redactions import count_marks, is_cut_from, names_edition, redaction_level, words_in
@@ -179,6 +180,14 @@ class Edition:
         return is_addendum(_lines(self.section, 2 * OPENING_BLOCKS))
 
     @cached_property
+    def is_notice(self) -> bool:
+        """Whether its heading, or the name of its file, calls a set of minutes a notice of the decisions."""
+        if self.kind != "minutes":
+            return False
+        is_named = len(self.file.pack.minutes) == 1 and is_notice_by_name(spaced_stem(self.file.name))
+        return is_named or is_decision_notice(_lines(self.section, OPENING_BLOCKS))
+
+    @cached_property
     def marks(self) -> EditionMarks:
         """What it prints about its edition. The date and version of its pack count if it has none of its own."""
         pack = self.file.pack
@@ -187,11 +196,8 @@ class Edition:
         issued = outer.issued or (pack.meeting.published if pack.meeting else None)
         if self.kind == "agenda":
             return outer._replace(issued=issued)
-        lines = _lines(self.section, OPENING_BLOCKS)
-        own = edition_marks(lines)
-        is_draft = (
-            isinstance(self.record, Minutes) and (self.record.draft or is_decision_notice(lines)) and own.status < 1
-        )
+        own = edition_marks(_lines(self.section, OPENING_BLOCKS))
+        is_draft = isinstance(self.record, Minutes) and (self.record.draft or self.is_notice) and own.status < 1
         return EditionMarks(-1 if is_draft else own.status, own.issued or issued, max(own.version, outer.version))
 
     @cached_property
@@ -213,6 +219,7 @@ def why_preferred(edition: Edition, other: Edition) -> str | None:
 def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     yield "it is for the new date of the meeting", not a.file.for_old_date, not b.file.for_old_date
     yield BY_REDACTION, a.is_redaction_of(b), b.is_redaction_of(a)
+    yield "the other is a notice of the decisions", not a.is_notice, not b.is_notice
     is_clear = a.kind == "minutes" or not _are_at_odds(a.marks, b.marks)
     if is_clear:
         yield "it is approved" if a.marks.status > 0 else "the other is provisional", a.marks.status, b.marks.status
@@ -236,7 +243,8 @@ def _standing(edition: Edition, replaced: Container[str]) -> Hashable:
     if file.replaces or file.redaction_level or file.pack.source.sha256 in replaced or edition.is_corrected():
         return edition
     front_sheet = file.pack.meeting and file.is_supplement
-    return file.for_old_date, front_sheet, edition.marks, edition.name_marks, edition.section and edition.section.text
+    text = edition.section and edition.section.text
+    return file.for_old_date, front_sheet, edition.is_notice, edition.marks, edition.name_marks, text
 
 
 def _are_at_odds(a: EditionMarks, b: EditionMarks) -> bool:
