@@ -14,7 +14,7 @@ from agendaparse.grammar import denials, paper_lines, paper_marks, part_marks
 from agendaparse.grammar.applications import labels
 from agendaparse.grammar.attendance import labels as attendance_labels
 from agendaparse.grammar.debates import motion_lines, move_cues, questions, results, roll_calls, voters, votes
-from agendaparse.grammar.decisions import cues, deferrals, kinds, main_verbs, refusals
+from agendaparse.grammar.decisions import choices, cues, deferrals, kinds, main_verbs, refusals
 from agendaparse.grammar.meetings import closing_words, exclusions
 from agendaparse.grammar.names import person
 from agendaparse.grammar.numbers import units
@@ -55,6 +55,7 @@ GUARDS = {
     ),
     "questions": (questions._STEMS, questions._QUESTION),
     "negated verbs": (refusals._STEMS, refusals._NEGATED_VERB),
+    "choices": (choices._STEMS, choices._CHOICE),
     "refusals": (refusals._STEMS, refusals._TURNED_DOWN),
     "questions in results": (results._QUESTION_STEMS, verbose(results._QUESTION)),
     "votes of a body": (results._STEMS, results._BODY_VOTED),

@@ -1,6 +1,7 @@
 """A refusal, which is a decision in the same forms as an approval: "was not approved", "declined to approve"."""
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.sentences import last_sentence
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import lower_case
@@ -28,6 +29,11 @@ _TURNED_DOWN = regex.compile(  # only of a request or a proposal: not "numbers d
     | turned\sdown
     | not\s(?:agreed|approved|granted|supported|accepted) (?!\s(?:to|that|yet|until|in\s(?:his|her)|{_UNANIMOUSLY})\b)
     )\b""",
+    regex.IX,
+)
+_MEETING_DECLINES = regex.compile(  # but not "Members declined the opportunity to speak"
+    rf"""\b (?: members | {CLLRS} | council | committee | cabinet ) \s (?:\w+ly\s)? (?: declined | turned\sdown )
+    \s (?:\S+\s){1, 2} (?: offer | application | proposal | tender | bid ) s? \b""",
     regex.IX,
 )
 _STEMS = ("not ", "didn", "declined", "refused", "turned")  # a cheap test before those two
@@ -74,6 +80,8 @@ def refusal_as_approval(sentence: str, before: str) -> str:
     negated = _NEGATED_VERB.search(sentence)
     if negated is not None and negated["base"]:  # its subject says whose refusal it is
         return _NEGATED_VERB.sub(_affirmed, sentence)
+    if negated is None and _MEETING_DECLINES.search(sentence):  # so does this one's
+        return _TURNED_DOWN.sub("approved", sentence)
     if negated is None and _TURNED_DOWN.search(sentence) is None:
         return sentence
     request = f"{last_sentence(before)} {sentence}"

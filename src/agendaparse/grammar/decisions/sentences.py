@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.outcome_words import DEFEATED
+from agendaparse.grammar.decisions.choices import choice_as_approval, may_choose
 from agendaparse.grammar.decisions.paragraph_kinds import is_operative
 from agendaparse.grammar.decisions.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
 from agendaparse.grammar.decisions.refusals import may_refuse, mentions_request, refusal_as_approval
@@ -346,13 +347,13 @@ def find_decision_sentences(text: str, context: ItemContext) -> Iterator[Decisio
 
 def has_deciding_verb(text: str) -> bool:
     """Return whether a text has a verb with which narrative can record a decision: "approved", "did not approve"."""
-    return has_past_form(text) or may_refuse(text)
+    return has_past_form(text) or may_refuse(text) or may_choose(text)
 
 
 def judge_verbs(text: str, context: ItemContext) -> Iterator[tuple[str, Verdict]]:
     """Yield each verb of deciding in a paragraph, with the evidence that it gives or the objection.
 
-    The verb is as printed, except that a refusal is judged as the approval that it denies.
+    The verb is as printed, except that a refusal or a choice is judged as an approval.
     """
     for start, sentence in statements(text):
         yield from _verdicts(text, start, sentence, context)
@@ -363,7 +364,7 @@ def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Ite
     before = text[max(0, start - ACCOUNT_CHARS) : start].rstrip()
     if context.decider is not None:
         sentence = context.decider.as_meeting(sentence)
-    reworded = refusal_as_approval(sentence, before)
+    reworded = choice_as_approval(refusal_as_approval(sentence, before))
     for predicate in find_predicates(reworded, past_only=True):
         verdict = _evidence(predicate, reworded, context)
         if reworded != sentence and _SOME_MEMBERS.search(predicate.subject):  # "Four members did not agree to it"

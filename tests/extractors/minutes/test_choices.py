@@ -1,0 +1,63 @@
+"""Choosing and declining are decisions, if this meeting does them."""
+
+import pytest
+
+import agendaparse
+
+PAPER = """Quarley Town Council
+Minutes of the meeting held on 7 May 2030
+
+Present: Cllrs Ames (Chair), Birch and Cope
+
+1. Play Area
+{}
+
+2. Close
+The meeting closed at 9pm."""
+
+
+def decisions(text):
+    return [decision.text for decision in agendaparse.parse_text(PAPER.format(text)).minutes[0].items[0].resolutions]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Councillors chose the quote from Reed & Son.",
+        "The Council chose to repair the gate.",
+        "Members opted not to renew the lease.",
+        "After discussion, members opted for the timber fence.",
+        "Members unanimously selected Reed & Son as the contractor.",
+        "Members went with the cheaper quote.",
+        "The Council gave the go-ahead for new swings.",
+        "Councillors gave the green light to the mural.",
+        "The quote from Reed & Son was chosen.",
+        "Option B was selected.",
+        "Members declined the offer of a bench.",
+        "The Council turned down the club's application.",
+    ],
+)
+def test_a_choice_of_the_meeting_is_a_decision(sentence):
+    assert decisions(sentence) == [sentence]
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The school chose a blue slide.",
+        "Cllr Birch chose the paint.",
+        "Members chose the colour last year.",
+        "The Clerk said that members chose the colour.",
+        "Two members chose the red slide.",
+        "Members chose not to comment.",
+        "The County Council gave the go-ahead for the bypass.",
+        "The village was selected for a pilot.",
+        "The design was chosen by the children.",
+        "Members went for a walk around the site.",
+        "Members declined the opportunity to speak.",
+        "The District Council declined the application.",
+        "If members chose the cheaper quote, the work could start in May.",
+    ],
+)
+def test_other_choices_are_no_decisions(sentence):
+    assert decisions(sentence) == []
