@@ -2,13 +2,16 @@
 
 from bisect import bisect_left, bisect_right
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence, Set
+from itertools import chain
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.questions import aim_of
+from agendaparse.grammar.debates.questions import aim_of, is_part
 from agendaparse.grammar.decisions.kinds import decision_kind
+from agendaparse.grammar.synonyms import term_of
 from agendaparse.grammar.text import fold, words_in
+from agendaparse.utils.grouping import group_by
 
 MIN_REPEATED_SHARE = 0.6  # of the words of the shorter text, if a resolution repeats a motion
 MIN_RELATED_SHARE = 0.25  # the same, if it is printed next to the motion and rephrases it
@@ -20,7 +23,6 @@ NEARBY_RESOLUTIONS = 8  # on each side of a motion, with which it is compared
 STEM_LETTERS = 5  # "approve", "approved" and "approval" are one word
 
 _BY_REFERENCE = regex.compile(r"\b(?:recommend|report|motion|proposal|application|resolution)", regex.IGNORECASE)
-_ENDING = regex.compile(r"(?<=\w{3})(?:(?<=([bgmnprt]))\1)?(?:ing|i?ed|ies|e?s|e|y)$")  # "let|ting", "rais|ed"
 _REFERS_TO_PROPOSAL = regex.compile(r"(?i)\b(?:recommend|motion|propos|resolution|amend|accordingly|above|the report)")
 _ADOPTS_MOTION = regex.compile(
     r"""  accordingly\b | as\ (?:moved|proposed|above)\b | in\ terms\ of\ the\ (?:motion|amendment)\b
@@ -89,7 +91,7 @@ def pair_resolutions(
 
     The evidence is, from the strongest: the same words, the same paragraph, the next resolution after a mover, and
     the only free resolution next to a vote. No motion is given to two resolutions, and a substantive motion without
-    a text to none that has no word of its debate.
+    a text to none that has no word of its debate. The vote on a part of a resolution is not the vote on that.
 
     The resolutions must be in printed order: a motion is compared with `nearby` of them on each side.
     """
@@ -119,21 +121,64 @@ def _rank_pairs(
     starts = [resolution.first for resolution in resolutions]
     ends = sorted([*(motions[index].last for index in deciding), *starts])
     seen: Counter[int] = Counter()  # motions so far in each paragraph
+    parts = set(_votes_on_parts(motions, deciding, resolutions))
     for index in deciding:
         motion = motions[index]
         words = _stems(motion.text or "")
-        above = motions[max(0, index - MAX_DEBATE_MOTIONS) : index] if motion.kind == "substantive" else []
-        debated = "" if motion.text else " ".join(earlier.text for earlier in above if earlier.text)
+        debated = _debated(motions, index)
         nearest = min(bisect_left(starts, motion.last) + seen[motion.last], bisect_right(starts, motion.last))
         seen[motion.last] += 1
         for at in range(max(0, nearest - nearby), min(len(starts), nearest + nearby)):
             resolution = resolutions[at]
             if debated and are_unrelated(debated, resolution.text):  # "that the meeting continue beyond 10 pm"
                 continue
-            share = len(words & stems[at]) / (min(len(words), len(stems[at])) or 1)
-            if (rank := _rank(motion, resolution, share, ends)) is not None:
+            rank = _rank(motion, resolution, _share(words, stems[at]), ends)
+            if rank is not None and _Pair(index, at) not in parts:
                 ranks[_Pair(index, at)] = rank
     return ranks
+
+
+def _debated(motions: Sequence[PrintedMotion], index: int) -> str:
+    """The words of the motions above a substantive motion that has none of its own; "" for any other motion."""
+    if motions[index].text or motions[index].kind != "substantive":
+        return ""
+    return " ".join(earlier.text for earlier in motions[max(0, index - MAX_DEBATE_MOTIONS) : index] if earlier.text)
+
+
+def _votes_on_parts(
+    motions: Sequence[PrintedMotion], deciding: Sequence[int], resolutions: Sequence[PrintedResolution]
+) -> Iterator[_Pair]:
+    """Of several votes that lead to one resolution, yield those that are on only a part of it.
+
+    Such a vote is called a part, as in "part 2 was put", or lacks words that the resolution has from another vote.
+    """
+    starts = [resolution.first for resolution in resolutions]
+    on_business = (index for index in deciding if motions[index].kind != "procedural")
+    by_next = group_by(on_business, lambda index: bisect_left(starts, motions[index].last))
+    for at, votes in by_next.items():
+        if at == len(resolutions) or len(votes) == 1:
+            continue
+        decided = _stems(resolutions[at].text)
+        further = _stems(resolutions[at + 1].text) if at + 1 < len(resolutions) else set()
+        words = {index: _stems(motions[index].text or _debated(motions, index)) for index in votes}
+        repeated = (own for own in words.values() if _is_repeated_in(own, decided, further))
+        voted_on = decided.intersection(chain.from_iterable(repeated))
+        for index in votes:
+            text = motions[index].text
+            whole = decided if is_part(text or "") else voted_on
+            if text and len(whole - words[index]) >= MIN_SUBJECT_WORDS:
+                yield _Pair(index, at)
+
+
+def _is_repeated_in(motion: Set[str], resolution: Set[str], further: Set[str]) -> bool:
+    """Whether a resolution repeats a motion, and better than the one after it does."""
+    share = _share(motion, resolution)
+    return share >= MIN_REPEATED_SHARE and share > _share(motion, further)
+
+
+def _share(words: Set[str], others: Set[str]) -> float:
+    """The share of the words of the shorter text that the other has."""
+    return len(words & others) / (min(len(words), len(others)) or 1)
 
 
 def _unambiguous(tied: Sequence[_Pair]) -> list[_Pair]:
@@ -195,20 +240,9 @@ def has_all_words(text: str, other: str) -> bool:
     return _stems(text).issuperset(stem for stem in _stems(other) if stem.isalpha())
 
 
-def stem_of(word: str) -> str:
-    """Return a word in lower case without its regular ending."""
-    return _ENDING.sub("", word)
-
-
-def root_of(word: str) -> str:
-    """Return the start that a word in lower case shares with those derived from it."""
-    return stem_of(word)[:STEM_LETTERS]
-
-
 def has_word(text: str, word: str) -> bool:
     """Return whether a text has a word in some form: "painted" for "paint", or "let" for "letting"."""
-    root = root_of(fold(word))
-    return any(own.startswith(root) for own in words_in(fold(text)))
+    return term_of(fold(word)) in map(term_of, words_in(fold(text)))
 
 
 def deciding_motions(motions: Sequence[PrintedMotion]) -> list[int]:

@@ -54,15 +54,21 @@ _AS_AMENDED = regex.compile(
     r"\bas\s+(?:\w+\s+)?amended\b|\bamended\s+(?:motion|recommendation|proposal)", regex.IGNORECASE
 )
 _PARAGRAPH = regex.compile(r"\b(?:in|at|under)\s+para(?:graph|\.)?\s+\(?(?P<label>\d{1,3}(?:\.\d+)*)", regex.IGNORECASE)
+_LABELS = r"\s+\(?\w{1,4}\)?(?:(?:,|\s+and|\s+to)\s+\(?\w{1,4}\)?)*"
+_PART_NAME = rf"""
+    (?: (?:parts?|paragraphs?|points?|clauses?|sections?) {_LABELS}
+      | (?:first|second|third|fourth|last|final|remaining)\s+(?:part|paragraph)s? | remainder )"""
 _PART = regex.compile(
-    r"""
-    \b(?: (?:parts?|paragraphs?|points?|clauses?|sections?)\s+\(?\w{1,4}\)?(?:(?:,|\s+and|\s+to)\s+\(?\w{1,4}\)?)*
-        | (?:first|second|third|fourth|last|final|remaining)\s+(?:part|paragraph)s? | remainder
-    )\s+of\s+the\s+(?:\w+\s+)?(?:motion|amendment|recommendations?|proposal)\b
-    (?:[^“”.]{0,40}“[^“”]+”)?                                           # the wording of the part, if it is quoted
+    rf"""
+    \b(?: {_PART_NAME} \s+of\s+the\s+(?:\w+\s+)?(?:motion|amendment|recommendations?|proposal)\b
+        | (?! paragraph | point | section )                             # without "of the motion", it must be voted on
+          (?: (?<= \b (?: put | vote\s(?:was\s\w+\s)?on ) \s (?:the\s)? ) {_PART_NAME} (?= \sto\s | , | \.?$ | \swas\b )
+            | {_PART_NAME} (?= \s(?:was|were)\s(?:then\s)? (?: put | voted | carried | lost ) \b ) ) )
+    (?:[^“”.]{{0,40}}“[^“”]+”)?                                         # the wording of the part, if it is quoted
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_STARTS_WITH_PART = regex.compile(_PART_NAME, regex.IGNORECASE | regex.VERBOSE)
 _ORDINALS = ("first", "second", "third", "fourth", "fifth", "sixth")
 _NUMBERED = regex.compile(  # "the second amendment"
     rf"""  \b (?i: (?P<word>{"|".join(_ORDINALS)}) \s+ (?:amendment|motion|proposal|nomination) ) \b
@@ -160,7 +166,7 @@ class QuestionReference:
 @lru_cache(maxsize=2048)
 def reference_in(text: str) -> QuestionReference:
     """Read which question a clause is about. The first one named counts: "the amendment to the motion"."""
-    if not contains_any(text.lower(), (*_STEMS, "para", "nomination", "vote to")):
+    if not contains_any(text.lower(), (*_STEMS, "para", "part", "clause", "remainder", "nomination", "vote to")):
         return QuestionReference()
     paragraph, mover, purpose = (pattern.search(text) for pattern in (_PARAGRAPH, _MOVER, _PURPOSE))
     kind = _kind(text.partition(" and withdrew ")[2]) or _kind(text)
@@ -196,6 +202,11 @@ def part_in(text: str) -> str | None:
     """Return the words that name a part of a motion: "part 2 of the motion"."""
     match = _PART.search(text)
     return match.group() if match is not None else None
+
+
+def is_part(motion: str) -> bool:
+    """Return whether the text of a motion starts with the name of a part, as that of a separate vote does."""
+    return _STARTS_WITH_PART.match(motion) is not None
 
 
 def question_named(text: str) -> QuestionKind | None:

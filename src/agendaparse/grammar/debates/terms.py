@@ -1,62 +1,47 @@
 """The terms in which a motion is compared with a decision. Words for the same act or thing are one term."""
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.pairing import root_of, stem_of
 from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
+from agendaparse.grammar.synonyms import stem, term_of
 from agendaparse.grammar.text import fold, words_in
 
 ASSENT = "grant"
 """The term for agreeing to something, or having it done, which says nothing of what that is."""
 
 _WHOLE_WORDS = {"not": "no", "never": "no", "signed": ASSENT, "actioned": ASSENT}  # unlike "noted" and "signs"
-_SYNONYMS = {
-    # Acts
-    ASSENT: """accept acceptance adopt adoption agree agreed agreement ahead appoint appointment arrange authorise award
-        allow carried choose chosen commission confirm confirmation derbyn done elect election employ endorse
-        endorsement engage follow implement instruct nominate nomination organise pass passed proceed ratify
-        resolve select undertake undertaken yes""",
-    "allocate": "earmark",
+_ASSENTING = """
+    accept adopt agree agreement ahead allow appoint arrange authorise award carried choose chosen commission confirm
+    derbyn done elect employ endorse engage follow implement instruct nominate organise pass proceed ratify resolve
+    select undertake undertaken yes"""
+# A decision follows its motion, so it is taken to record it on less likeness than a verdict needs. These are no
+# synonyms, but a clerk may word the decision with one and the motion with another.
+_RELATED = {
     "ask": "request",
-    "build": "built construct construction erect fit fitted install installation",
-    "buy": "acquire acquisition bought order purchase",
-    "clean": "wash",
-    "close": "closure shut",
-    "defer": "abeyance delay postpone postponement",
-    "end": "abandon cancel cancellation cease discontinue scrap stop terminate termination",
-    "establish": "create creation form formed",
-    "get": "obtain seek sought",
+    "bill": "cheque",
+    "build": "install",
+    "buy": "order",
+    "create": "form",
+    "defer": "abeyance deferral delay postpone",
+    "end": "abandon scrap",
+    "fee": "price",
+    "get": "seek",
     "give": "given",
-    "hire": "book",
-    "hold": "held",
-    "inspect": "check inspection",
-    "join": "membership subscribe",
-    "keep": "continue freeze frozen kept remain renew renewal retain retention same stay unchanged",
-    "let": "lease",
-    "move": "relocate relocation resite switch transfer vire",
-    "note": "receive",
-    "paint": "decorate redecorate repaint",
-    "pay": "contribute contribution donate donation paid payment settle",
-    "publish": "advertise publication publicise",
-    "raise": "increase rise uplift",
-    "reduce": "decrease lower reduction",
-    "remove": "demolish demolition dismantle fell felled removal",
-    "repair": "fix mend",
-    "replace": "redesign",
-    "revise": "amend revision update",
-    "sell": "disposal dispose sale sold",
-    "send": "lodge sent submit submission",
-    "spend": "spent",
-    "trim": "prune",
-    "write": "contact email letter written",
-    # Things
-    "additional": "extra more",
-    "bill": "cheque invoice",
-    "cheapest": "lowest",
-    "fee": "charge fees price",
     "group": "party",
-    "salary": "wage",
+    "hire": "book",
+    "join": "membership subscribe",
+    "keep": "continue freeze remain renew same stay unchanged",
+    "move": "switch transfer",
+    "note": "receive",
+    "paint": "decorate",
+    "pay": "donate settle",
     "public": "press",
-    "quote": "bid contract estimate quotation tender",
+    "quote": "bid contract estimate tender",
+    "remove": "demolish fell",
+    "replace": "redesign",
+    "revise": "amend update",
+    "send": "submit",
+    "write": "contact email letter",
+    "additional": "more",
 }
 _PHRASES = {  # acts of several words
     "defer": r"""put \s (?:off|on\shold) | (?:hold|held) \s over
@@ -86,7 +71,8 @@ _EMPTY_WORDS = MEMBER_TITLE_WORDS.union(
     have in is it item its listed made make matter members motion of on once permission planning presented proposal
     proposed regarding resolution s should so such that the their them there these this to was we were with""".split()
 )
-_TERM_OF_STEM = {stem_of(word): root_of(term) for term, words in _SYNONYMS.items() for word in words.split()}
+_ASSENTING_STEMS = frozenset(map(stem, _ASSENTING.split()))
+_BROADER_TERM = {term_of(word): term_of(term) for term, words in _RELATED.items() for word in words.split()}
 
 
 def with_acts_named(text: str) -> str:
@@ -101,4 +87,9 @@ def terms_in(text: str) -> dict[str, str]:
 
 
 def _term_of(word: str) -> str:
-    return _WHOLE_WORDS.get(word) or _TERM_OF_STEM.get(stem_of(word)) or root_of(word)
+    if word in _WHOLE_WORDS:
+        return _WHOLE_WORDS[word]
+    if stem(word) in _ASSENTING_STEMS:
+        return ASSENT
+    term = term_of(word)
+    return _BROADER_TERM.get(term, term)

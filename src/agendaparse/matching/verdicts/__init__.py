@@ -8,7 +8,7 @@
 
 1. `wording` reduces a text to its terms and main verbs.
 2. `requests` reads what each clause asks. `decision_words` completes the decisions, and `passages` cuts them up.
-3. `alignment` pairs the two, and `comparison` and `differences` say what a pair amounts to.
+3. `alignment` pairs the two, and `comparison` and `differences` say what a pair amounts to, apart from `slips`.
 4. `references` and `by_reference` read what is decided without being repeated, and `planning` compares outcomes.
 5. `evidence` holds these results for one item, and `changed_words` picks out what an amendment changed.
 

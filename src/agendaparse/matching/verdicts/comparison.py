@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from agendaparse.grammar.synonyms import term_of
 from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts import vocabulary as words
 from agendaparse.matching.verdicts.alignment import Answer, parts_of
@@ -70,7 +71,7 @@ def _denies(request: Request, denial: Passage) -> bool:
     """Whether a negative is against a clause. "That no change be made" suits one that keeps or puts forward a plan."""
     if not request.terms & words.KEEPING <= denial.terms:
         return False
-    return not (request.terms <= denial.subject and words.stem("change") in denial.terms)
+    return not (request.terms <= denial.subject and term_of("change") in denial.terms)
 
 
 def _is_opposite(asked: Terms, decided: Terms) -> bool:

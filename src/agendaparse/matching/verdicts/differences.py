@@ -1,11 +1,9 @@
 """Say whether the passages that agree to a clause adopt it or amend it, by the rules in `RULES`."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from functools import cached_property
-from itertools import chain, groupby, pairwise, product, takewhile
+from itertools import chain, groupby, pairwise, takewhile
 from typing import NamedTuple
-
-from rapidfuzz.distance import OSA, Indel
 
 from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.matching.titles import Terms
@@ -13,6 +11,7 @@ from agendaparse.matching.verdicts import vocabulary as words
 from agendaparse.matching.verdicts.passages import Passage
 from agendaparse.matching.verdicts.records import NO_EVIDENCE, UNCLEAR, NoVerdict, VerdictName
 from agendaparse.matching.verdicts.requests import Aim, Request
+from agendaparse.matching.verdicts.slips import is_same_figure, respelt_terms
 from agendaparse.matching.verdicts.vocabulary import CONTENT, FIGURES, QUALIFIERS, Role
 from agendaparse.matching.verdicts.wording import Wording
 
@@ -20,11 +19,6 @@ MIN_REPEATED = 0.6  # share of a clause's terms that a shortened decision still 
 TERMS_PER_ADDITION = 2  # a clerk may add one term for so many that are repeated
 TERMS_PER_REWORDING = 3  # or drop one and add another
 MIN_AMENDED_TERMS = 3  # that are put down to an amendment whose own words were not read
-MIN_MISPRINT_CHARS = 5  # of a word in which one wrong letter is a misprint
-MIN_MISPRINT_DIGITS = 4  # of a figure in which a missing or transposed digit is one
-MIN_INITIALS = 3  # of an abbreviation; fewer letters match by chance
-ROUNDING = 0.02  # two large sums that differ by less than this share may be one
-MIN_ROUNDED_POUNDS = 100_000
 
 _HARMLESS = words.CARRYING_OUT | words.FILLERS
 
@@ -62,11 +56,11 @@ class Difference:
         self.old = old = request.wording
         self.new = new = Wording(tuple(chain.from_iterable(passage.wording.words for passage in passages)))
         missing, extra = old.terms - new.terms, new.terms - old.terms - explained
-        respelt = {*_misprints(missing, extra), *_abbreviations(missing, new), *_abbreviations(extra, old)}
+        respelt = respelt_terms(missing, extra, old, new)
         self.missing = missing - respelt
         self.extra = extra - respelt
         self.lost = self.missing & request.essentials
-        self.gained = self.extra & new.inside(None, *QUALIFIERS) - request.understood
+        self.gained = (self.extra & new.inside(None, *QUALIFIERS)) - request.understood
         self.repeated = len(old.terms - self.missing)
 
     @cached_property
@@ -91,7 +85,7 @@ class Difference:
 
     def adds_terms_in(self, rider: Role) -> bool:
         """Return whether the passages have a further rider of some kind, which says something."""
-        return self.adds(rider) and bool(self.gained & self.new.inside(rider) - words.BOILERPLATE)
+        return self.adds(rider) and bool((self.gained & self.new.inside(rider)) - words.BOILERPLATE)
 
     def adds(self, *riders: Role) -> bool:
         """Return whether the passages have more riders of some kind than the clause."""
@@ -189,7 +183,7 @@ def _changes_a_figure(difference: Difference) -> bool:
     """A sum, a number or a time takes the place of another, in a decision on the same subject."""
     old, new = difference.old, difference.new
     lost = difference.lost - old.having(*FIGURES)
-    gained = difference.gained & new.inside(None) - new.having(*FIGURES) - words.COMPARISONS - words.LIMITS
+    gained = (difference.gained & new.inside(None)) - new.having(*FIGURES) - words.COMPARISONS - words.LIMITS
     if not (difference.repeats_enough(lost) and difference.is_minor(lost, gained)):
         return False
     if (lost | gained) & words.RESTATING:
@@ -216,7 +210,7 @@ def _adds_a_qualifier(difference: Difference) -> bool:
     """The decision repeats the clause with a condition, an exception or a limit: "subject to a survey"."""
     new, gained = difference.new, difference.gained
     expected = words.LIMITS | words.COMPARISONS | words.KEEPING | new.having("name", *FIGURES)
-    reworded = gained & new.inside(None) - expected
+    reworded = (gained & new.inside(None)) - expected
     if not (difference.repeats_enough(difference.lost) and difference.is_minor(difference.lost, reworded)):
         return False
     if difference.adds("exception"):
@@ -227,7 +221,7 @@ def _adds_a_qualifier(difference: Difference) -> bool:
         return True
     if difference.adds_terms_in("consultation"):  # a further post in the main statement may be the one that consults
         return gained.isdisjoint(new.inside(None) & new.having("name"))
-    limits = gained & words.LIMITS - new.having("name")  # not "the Temporary Accommodation policy"
+    limits = (gained & words.LIMITS) - new.having("name")  # not "the Temporary Accommodation policy"
     figures = gained & new.having(*FIGURES)
     if not figures:
         limits -= words.BOUNDS
@@ -259,7 +253,7 @@ def _omits_a_part(difference: Difference) -> bool:
         if len(own & difference.missing) > max(1, len(own) / 2):
             return True
     for rider in ("condition", "consultation", "exception"):
-        omitted = old.inside(rider) & difference.missing - request.asides - words.BOILERPLATE - {"comment"}
+        omitted = (old.inside(rider) & difference.missing) - request.asides - words.BOILERPLATE - {"comment"}
         if omitted and old.count(rider) > difference.new.count(rider):
             return True
     return old.lists(difference.missing - request.asides - words.FILLERS)
@@ -293,7 +287,7 @@ def _may_change_a_figure(difference: Difference) -> bool:
         return True  # "every three years" has become "every year"
     if new.neighbours(difference.extra & new.having("number")) & words.PERIODS & new.inside("aside"):
         return True  # "(for five years)"
-    added = difference.gained & new.having(*FIGURES) - words.PERIODS
+    added = (difference.gained & new.having(*FIGURES)) - words.PERIODS
     return bool(added) if any(map(_is_year, old.terms)) else not all(map(_is_year, added))
 
 
@@ -345,9 +339,9 @@ def _has_new_verb(difference: Difference) -> bool:
     """Whether another verb acts on the same thing. "The revised plan" has none, but "the plan be revised" has."""
     new = difference.new
     opening = takewhile(lambda word: word.text not in difference.old.terms, new.words)
-    first = difference.gained - words.BOILERPLATE & {word.text for word in opening if word.role == "word"}
+    first = (difference.gained - words.BOILERPLATE) & {word.text for word in opening if word.role == "word"}
     before_article = {word.text for word, after in pairwise(new.words) if after.text == "the"}
-    verbs = difference.extra & new.passives() | first & before_article
+    verbs = (difference.extra & new.passives()) | (first & before_article)
     return bool(verbs - words.CARRYING_OUT or first - _HARMLESS)
 
 
@@ -359,47 +353,16 @@ def _moved_terms(difference: Difference) -> dict[int, str]:
     return {place: old for place, (old, new) in enumerate(pairs) if old != new}
 
 
-def _misprints(missing: Terms, extra: Terms) -> Iterator[str]:
-    """Both words of each pair that differ by one letter."""
-    for word, other in product(missing, extra):
-        if len(word) >= MIN_MISPRINT_CHARS and word.isalpha() and OSA.distance(word, other, score_cutoff=1) <= 1:
-            yield from (word, other)
-
-
-def _abbreviations(terms: Terms, other: Wording) -> Iterator[str]:
-    """Each term that is made of the initials of a name in another text, and the words of that name."""
-    for own in (other.words, [word for word in other.words if word.role == "name"]):  # "ToR" has its small word
-        initials = "".join(word.text[:1] or " " for word in own)
-        for term in terms:
-            if len(term) >= MIN_INITIALS and (start := initials.find(term)) >= 0 and own[start].role == "name":
-                yield from (term, *(word.text for word in own[start : start + len(term)]))
-
-
 def _may_be_restated(before: Terms, after: Terms, difference: Difference) -> bool:
     """Whether some new figures may be the clerk's way of giving the old ones."""
     old, new = difference.old, difference.new
-    if difference.missing & words.PERIODS and difference.extra & new.having("time") - words.PERIODS:
+    if difference.missing & words.PERIODS and (difference.extra & new.having("time")) - words.PERIODS:
         return True  # "six weeks" is given by its dates
     if before <= old.having("sum") and len(after) > len(before):
         return True  # a total is broken down
     if all(map(_is_year, before)) and old.neighbours(before).isdisjoint(old.having("time")):
         return True  # "2030/31" for "2031/32" is a common slip, unlike another year in a date
-    return all(any(_is_misprint(one, other) or _is_rounded(one, other) for one in before) for other in after)
-
-
-def _is_misprint(old: str, new: str) -> bool:
-    """Whether a long figure has lost or gained a digit, or two are transposed: "£12,354" for "£12,345"."""
-    old, new = (figure.removeprefix("£").removesuffix(".00") for figure in (old, new))
-    if len(old.rstrip("0")) < MIN_MISPRINT_DIGITS:
-        return False
-    return Indel.distance(old, new) == 1 or (sorted(old) == sorted(new) and OSA.distance(old, new) == 1)
-
-
-def _is_rounded(old: str, new: str) -> bool:
-    if not old.startswith("£"):
-        return False
-    pounds = float(old[1:])
-    return pounds >= MIN_ROUNDED_POUNDS and abs(pounds - float(new[1:])) < ROUNDING * pounds
+    return all(any(is_same_figure(one, other) for one in before) for other in after)
 
 
 def _is_year(term: str) -> bool:

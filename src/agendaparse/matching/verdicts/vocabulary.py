@@ -1,13 +1,11 @@
 """The words that matter when a decision is compared with a recommendation, and those that do not."""
 
-from functools import lru_cache
 from typing import Final, Literal
-
-import snowballstemmer
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import DAY_WORDS, FULL_MONTHS, MONTHS
 from agendaparse.grammar.names.words import MEMBER_TITLES
+from agendaparse.grammar.synonyms import term_of
 from agendaparse.grammar.values import ONES, TENS
 
 Role = Literal[
@@ -51,21 +49,6 @@ _ROLES: Final[dict[Role, str]] = {
 }
 ROLE_OF_WORD: Final = {word: role for role, words in _ROLES.items() for word in words.split()}
 
-_SAME_WORDS = """
-    sell sold sale sales dispose disposal disposed; buy bought purchase purchased purchasing
-    acquire acquired acquisition;
-    pay paid payment; draw drawn; meet met; hold held; build built construct constructed construction; send sent;
-    spend spent expenditure; bring brought; keep kept retain retained retention; write written wrote; seek sought;
-    undertake undertaken; withdraw withdrawn withdrawal; choose chosen; lead led; freeze frozen; close closure;
-    start begin begun commence commenced commences commencement; demolish demolition; extend extension;
-    submit submission; publish publication; introduce introduction; create creation establish established establishment;
-    reduce reduction decrease decreased lower lowered; increase raise raised rise; vary variation; renew renewal;
-    remove removal; revise revision; expand expansion; provide provision; suspend suspension; revoke revocation;
-    delegate delegated delegates delegation authority authorise authorises authorised
-    authorize authorized authorisation;
-    chair chairman chairperson; year yearly annual annually annum; quarter quarterly q; month monthly; week weekly
-"""
-_FIRST_OF_SAME: Final = {word: group.split()[0] for group in _SAME_WORDS.split(";") for word in group.split()}
 NUMBER_OF_WORD: Final = {
     **{word: number for number, word in enumerate(ONES)},
     **{word: 10 * tens for tens, word in enumerate(TENS, 2)},
@@ -74,16 +57,8 @@ NUMBER_OF_WORD: Final = {
 MONTH_OF_WORD: Final = {word: FULL_MONTHS[number - 1].lower() for word, number in MONTHS.items()}
 
 
-@lru_cache(maxsize=65_536)
-def stem(word: str) -> str:
-    """Return what the forms of a word in lower case share, with its commonest synonyms: "sold" is like "disposal"."""
-    forms = (word, word.removesuffix("s"), word.removesuffix("es"))
-    word = next((_FIRST_OF_SAME[form] for form in forms if form in _FIRST_OF_SAME), word).replace("iz", "is")
-    return str(snowballstemmer.stemmer("english").stemWord(word))  # threads cannot share a stemmer
-
-
-def _stems(words: str) -> frozenset[str]:
-    return frozenset(map(stem, words.split()))
+def _terms(words: str) -> frozenset[str]:
+    return frozenset(map(term_of, words.split()))
 
 
 UNCHANGED: Final = r"""(?: with\ no | without (?:\ any)? ) \ (?:further\ )?
@@ -93,44 +68,44 @@ NO_CHANGE: Final = regex.compile(UNCHANGED, regex.IX)
 CALL_IN: Final = r"""subject\ to\ (?: (?!and\b) [\w-]+ \  ){0,9} call[-\ ]?in \b
     (?: \ (?: period | process | procedure | provision | arrangement ) s? \b )?"""
 """A verbose pattern for the wait that follows any executive decision, and is no condition of the meeting's."""
-CHANGES: Final = _stems("amendment change modification alteration")
-RESTATING: Final = _stems("hundred thousand total plus")
+CHANGES: Final = _terms("amendment change modification alteration")
+RESTATING: Final = _terms("hundred thousand total plus")
 """Words with which another figure may be the same amount: "two thousand", "a total of £400", "inflation plus 1%"."""
-PERIODS: Final = _stems("day week fortnight month quarter year")
-TIMES: Final = PERIODS | _stems(
+PERIODS: Final = _terms("day week fortnight month quarter year")
+TIMES: Final = PERIODS | _terms(
     "monday tuesday wednesday thursday friday saturday sunday weekday weekend spring summer autumn winter"
 )
-BOUNDS: Final = _stems("initial maximum limit cap")
+BOUNDS: Final = _terms("initial maximum limit cap")
 """Words that may just describe a figure that was recommended: "a maximum of £500" for "up to £500"."""
-LIMITS: Final = BOUNDS | _stems("only trial pilot experimental temporary restrict principle phase")
+LIMITS: Final = BOUNDS | _terms("only trial pilot experimental temporary restrict principle phase")
 """Words that narrow what is agreed."""
-COMPARISONS: Final = _stems("reduce increase revise lesser higher shorter longer period between during")
+COMPARISONS: Final = _terms("reduce increase revise lesser higher shorter longer period between during")
 """Words that come with a changed figure."""
-_ENDING = _stems(
+_ENDING = _terms(
     "close end cease stop withdraw remove demolish sell abolish terminate revoke discontinue cancel fell scrap"
 )
-_PUTTING_OFF = _stems("consult explore investigate review examine revisit feasibility minded pause delay suspend")
-_DEGREES = _stems("before until some more less over minimum permanent free without off half part least")
+_PUTTING_OFF = _terms("consult explore investigate review examine revisit feasibility minded pause delay suspend")
+_DEGREES = _terms("before until some more less over minimum permanent free without off half part least")
 CONTRASTS: Final = _DEGREES | _ENDING | _PUTTING_OFF | LIMITS
 """Words that change a decision, however long it is."""
-PROVISOS: Final = _stems("if after once when while")
+PROVISOS: Final = _terms("if after once when while")
 """Words that change a decision if it adds them. A clerk often drops them."""
-CARRYING_OUT: Final = _stems("allocate implement introduce provide fund use release undertake carry apply pay")
+CARRYING_OUT: Final = _terms("allocate implement introduce provide fund use release undertake carry apply pay")
 """Verbs that may stand for "approve": "that £500 be allocated"."""
-FILLERS: Final = _stems("officer formal revise update new final current latest relevant necessary appropriate under")
+FILLERS: Final = _terms("officer formal revise update new final current latest relevant necessary appropriate under")
 """Words that a clerk may put before a subject without changing it."""
-CHOOSING_VERBS: Final = _stems("delegate appoint nominate elect award consult")
+CHOOSING_VERBS: Final = _terms("delegate appoint nominate elect award consult")
 """Verbs whose object is a person or a firm."""
-POSTS: Final = _stems("director head officer manager chief executive leader holder lead chair mayor clerk solicitor")
-STAND_INS: Final = _stems("monitoring proper portfolio bidder supplier tenderer contractor provider")
+POSTS: Final = _terms("director head officer manager chief executive leader holder lead chair mayor clerk solicitor")
+STAND_INS: Final = _terms("monitoring proper portfolio bidder supplier tenderer contractor provider")
 """Words of a role or a code name, whose holder the minutes may name: "the Monitoring Officer", "Supplier B"."""
-BOILERPLATE: Final = _stems("call period expiry condition usual")
+BOILERPLATE: Final = _terms("call period expiry condition usual")
 """A rider with only these words changes nothing: "subject to the usual conditions"."""
 
-_RAISING = _stems("increase")
-_LOWERING = _stems("reduce cut")
-KEEPING: Final = _stems("keep remain stay continue maintain open unchanged freeze current existing present level same")
+_RAISING = _terms("increase")
+_LOWERING = _terms("reduce cut")
+KEEPING: Final = _terms("keep remain stay continue maintain open unchanged freeze current existing present level same")
 OPPOSITES: Final = ((_ENDING, KEEPING), (_RAISING, KEEPING), (_LOWERING, KEEPING), (_RAISING, _LOWERING))
 DIRECTIONS: Final = _ENDING | _RAISING | _LOWERING | KEEPING
-INACTION: Final = _stems("action change time stage present")
+INACTION: Final = _terms("action change time stage present")
 """What a refusal may add: "that no action be taken on the tolls at this time"."""

@@ -9,6 +9,7 @@ from typing import NamedTuple, cast
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import DAY_WORDS, FULL_MONTHS, find_dates, parse_time
 from agendaparse.grammar.numbers.sums import with_plain_sums
+from agendaparse.grammar.synonyms import term_of
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import ONES, TENS
 from agendaparse.matching.titles import Terms
@@ -22,7 +23,6 @@ from agendaparse.matching.verdicts.vocabulary import (
     TIMES,
     UNCHANGED,
     Role,
-    stem,
 )
 
 _LABEL = r"(?: \d{1,3} (?:\.\d{1,3}){0,3} [a-z]? | [a-z] | [ivx]{2,4} ) \b"
@@ -296,6 +296,6 @@ def _word(printed: str, is_first: bool) -> Word:
         return Word(word, ROLE_OF_WORD[word])
     if word in NUMBER_OF_WORD:
         return Word(str(NUMBER_OF_WORD[word]), "number")
-    if stem(word) in TIMES:
-        return Word(stem(word), "time")
-    return Word(stem(word), "name" if printed.istitle() and not is_first else "word")
+    if term_of(word) in TIMES:
+        return Word(term_of(word), "time")
+    return Word(term_of(word), "name" if printed.istitle() and not is_first else "word")

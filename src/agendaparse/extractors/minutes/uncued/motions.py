@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
+from math import inf
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.body.clauses import find_clauses
@@ -24,7 +25,7 @@ from agendaparse.grammar.debates.pairing import (
     is_related,
     repeats,
 )
-from agendaparse.grammar.debates.questions import aim_of, without_aims
+from agendaparse.grammar.debates.questions import aim_of, is_part, without_aims
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.decisions.cues import Cue
 from agendaparse.grammar.decisions.paragraph_kinds import is_narrative, is_operative
@@ -95,6 +96,8 @@ def carried_motions(
         motion = motions[index]
         if index in linked or any(_may_record(recorded, motion) for recorded in near(found, motion.last)):
             continue
+        if _is_part_of_next_decision(motions, index, found):
+            continue
         after = index - first_in_block[motion.first]
         decision = None if _is_worded(motion) else _record_of(motion, item.body, after)
         decision = decision or (_wording(motion, item) if motion.text else None)
@@ -104,6 +107,15 @@ def carried_motions(
             yield replace(
                 decision, motion_index=index, basis="motion", sources=[*decision.sources, *item.motions[index].sources]
             )
+
+
+def _is_part_of_next_decision(motions: Sequence[PrintedMotion], index: int, found: Sequence[Decision]) -> bool:
+    """Whether a vote is on a part of a motion, and a decision follows before anything else is moved."""
+    part = motions[index]
+    if part.has_mover or not is_part(part.text or ""):
+        return False
+    next_moved = next((motion.first for motion in motions[index + 1 :] if motion.has_mover), inf)
+    return any(part.last < decision.start < next_moved for decision in near(found, part.last))
 
 
 def _replacing_amendment(motions: Sequence[PrintedMotion], found: Sequence[Decision]) -> list[int]:
