@@ -5,10 +5,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from agendaparse.archive.inputs.source_url import with_url
 from agendaparse.archive.linking.files import Meeting, StoredFile
 from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.placement import PlacedFile
+from agendaparse.archive.linking.results import load_result
 from agendaparse.archive.linking.schedule import NotHeld
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
@@ -131,14 +131,6 @@ class LinkedItems:
         self.published.add(pack.source.sha256)
         columns = _meeting_columns(meeting, placed, pack, match)
         self.moves.add(row, columns if pack.meeting or pack.minutes else columns | attached, pack)
-
-
-def load_result(store: Store, file: StoredFile) -> AgendaPack | None:
-    """Return the stored result of a file, or None if that is damaged."""
-    try:
-        return with_url(store.read_pack(file.json), file.row["source"] or "")
-    except OSError, ValueError:
-        return None
 
 
 def _load_file(store: Store, file: StoredFile) -> _LoadedFile | None:

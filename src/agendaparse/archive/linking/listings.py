@@ -83,13 +83,6 @@ class Listings:
         by_title = self._listing_appendix(file, council) if file.is_appendix else self._listing_report(file, council)
         return by_title or _only_meeting(self._with_reference(file, council), file)
 
-    def has_item_for(self, file: StoredFile, meeting: Meeting) -> bool:
-        """Return whether an item of a meeting has the reference or the title of a file, as in "Call-in: Pier Lease"."""
-        if meeting in self._with_reference(file, meeting.name.council):
-            return True
-        titles = [terms_of(row["title"]) for row in file.reports]
-        return any(own <= terms_of(title) for title in self._titles_of[meeting] for own in titles)
-
     def _listing_report(self, file: StoredFile, council: str | None) -> Meeting | None:
         titles = {terms_of(row["title"]) for row in file.reports}
         return _only_meeting(self._titles.get((council, titles.pop()), ()), file) if len(titles) == 1 else None
@@ -163,13 +156,6 @@ class Listings:
         for title, meeting in self._items:
             if terms := terms_of(title):
                 found[meeting.name.council, terms].add(meeting)
-        return found
-
-    @cached_property
-    def _titles_of(self) -> dict[Meeting, list[str | None]]:
-        found: dict[Meeting, list[str | None]] = defaultdict(list)
-        for title, meeting in self._items:
-            found[meeting].append(title)
         return found
 
     @cached_property
