@@ -3,7 +3,9 @@
 import pyarrow as pa
 import pytest
 
+from agendaparse.archive.query import clause_verdicts
 from agendaparse.archive.query.shared_texts import table_of
+from agendaparse.archive.query.views.recommendations import judged_clauses
 from agendaparse.display.verdicts import ItemVerdicts, meeting_verdicts, verdict_lines
 from agendaparse.display.view import Outline
 from agendaparse.models import AgendaItem, ClauseVerdict, ItemPapers
@@ -192,6 +194,51 @@ def test_a_meeting_has_the_verdicts_on_its_reprinted_report_by_every_route(tmp_p
         assert not archive.meeting("Elmbury", "Cabinet", "2030-07-02").verdicts
         ids = [row["id"] for row in archive.tables.recommendation_outcomes.rows()]
         assert len(set(ids)) == len(ids)
+
+
+@pytest.mark.parametrize("name", ["Item 2 paper.md", "paper.md"])
+def test_a_reprinted_report_is_a_paper_of_both_meetings(tmp_path, name):
+    title = "Budget Scrutiny" if name.startswith("Item") else "Scrutiny of Pier Lease Terms"
+    papers = {
+        "june/page.html": saved_page(("Apologies", ""), ("North Pier Lease Terms", "")),
+        "june/minutes.md": minutes(("North Pier Lease Terms", "RESOLVED that the pier be let.")),
+        "july/page.html": saved_page(("Apologies", ""), (title, ""), date="Tuesday, 2nd July, 2030"),
+        f"july/{name}": asking("North Pier Lease Terms", "That the pier be let."),
+    }
+    with archive_of(tmp_path, papers) as archive:
+        own, later = (archive.meeting("Elmbury", "Cabinet", date) for date in ("2030-06-04", "2030-07-02"))
+        for meeting in (own, later):
+            assert [report.title for report in meeting.papers_for(2).reports] == ["North Pier Lease Terms"]
+        assert [clause.verdict for clause in own.verdicts] == ["adopted"]
+
+
+def test_a_loop_over_the_meetings_judges_them_together(tmp_path, monkeypatch):
+    cases = [CASE[title] for title in THROUGH_AN_ARCHIVE[:4]]
+    papers = {}
+    for day, case in enumerate(cases, 4):
+        papers |= {f"{day}/{name}": text for name, text in papers_of(case, f"{day} June 2030").items()}
+    calls = []
+    monkeypatch.setattr(clause_verdicts, "judged_clauses", lambda *args: calls.append(args) or judged_clauses(*args))
+    with archive_of(tmp_path, papers) as archive:
+        for day, case in enumerate(cases, 4):
+            verdicts = archive.meeting("Elmbury", "Cabinet", f"2030-06-0{day}").verdicts
+            assert [clause.verdict for clause in verdicts] == [VERDICTS[mark] for mark in case.marks]
+    assert len(calls) == 2
+
+
+def test_each_clause_is_read_under_its_own_lead_in(tmp_path):
+    asked = (
+        "Cabinet is asked to approve:\n\n(1) the pier lease;\n\n(2) the ferry fares.\n\n"
+        "Cabinet is asked to note:\n\n(3) the crane survey."
+    )
+    approved, noted = "that the following be approved:", "That the following be noted:"
+    decided = f"RESOLVED {approved}\n\n(a) the pier lease.\n\n{noted}\n\n(b) the ferry fares;\n\n(c) the crane survey."
+    papers = {"report.md": asking("Pier", asked), "minutes.md": minutes(("Pier", decided))}
+    with archive_of(tmp_path, papers) as archive:
+        clauses = archive.tables.decision_clauses.where(title="Pier").rows("lead_in", "kind")
+        verdicts = [row["verdict"] for row in archive.tables.recommendation_outcomes.rows()]
+    assert [tuple(row.values()) for row in clauses] == [(approved, "resolved"), (noted, "noted"), (noted, "noted")]
+    assert verdicts == ["adopted", None, "adopted"]
 
 
 def test_an_exempt_reprint_is_not_on_the_page_of_its_own_meeting(tmp_path):

@@ -8,7 +8,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import citation
-from agendaparse.archive.query.clause_verdicts import JudgedItem
+from agendaparse.archive.query.clause_verdicts import JudgedItem, reprints_in
 from agendaparse.archive.query.decisions import is_business
 from agendaparse.archive.query.meeting_records import StoredRecords
 from agendaparse.archive.query.rows import Row, grouped
@@ -25,6 +25,8 @@ def meeting_papers(
 ) -> MeetingPapers:
     """Collect the papers of a meeting, whose current agenda has the rows `agenda`."""
     filed = _filed(records)
+    for item_id, reports in _reprinted_reports(records).items():
+        filed[item_id].reports = filed[item_id].reports or reports
     for item_id, decisions in _earlier_decisions(records, date).items():
         filed[item_id].earlier += decisions
     for item in judged:
@@ -73,6 +75,17 @@ def _filed(records: StoredRecords) -> dict[str | None, FiledRecords]:
         if row["item_id"]:
             filed[row["item_id"]].minuted.append(records.load_minute(row))
     return filed
+
+
+def _reprinted_reports(records: StoredRecords) -> dict[str, list[PlacedReport]]:
+    """The reports that were written for each item, and are among the papers of a later meeting."""
+    reprints = reprints_in(records.tables)
+    found = {}
+    for item in records.tables["items"].where(reports=0).rows("id") if reprints else ():
+        packs = {row["report"]: row["pack"] for row in reprints.get(item["id"], ())}
+        if packs:
+            found[item["id"]] = [PlacedReport(records.load({"id": key, "pack": packs[key]}), None) for key in packs]
+    return found
 
 
 def _earlier_decisions(records: StoredRecords, date: dt.date | None) -> Mapping[str, list[EarlierDecision]]:

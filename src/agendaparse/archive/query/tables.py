@@ -341,8 +341,8 @@ class Tables(Result):
     @cached_property
     def _readers(self) -> dict[str, TableReader]:
         read_copies = partial(TableReader("copies", self.catalogue).to_arrow, "id", "pack", "meeting_key", "whole_file")
-        stored = _once(self.catalogue, "copies", read_copies)
-        not_a_copy = _once(self.catalogue, "not a copy", lambda: is_outside(stored["id"].to_pylist()))
+        stored = once(self.catalogue, "copies", read_copies)
+        not_a_copy = once(self.catalogue, "not a copy", lambda: is_outside(stored["id"].to_pylist()))
         is_current = ~is_in("pack", self.withdrawn) if self.withdrawn else None
         with_copies = {name: self._narrowed(TableReader(name, self.catalogue)) for name in TABLES}
         record = pc.replace_substring_regex(pc.field("id"), RECORD_ID, r"\1")
@@ -380,12 +380,18 @@ class Tables(Result):
     @property
     def whole(self) -> Tables:
         """The tables of the whole archive. All its meetings share them, so that each view is computed once."""
-        return self if self._only is None else _once(self.catalogue, "whole", partial(Tables, self.catalogue))
+        return self if self._only is None else once(self.catalogue, "whole", partial(Tables, self.catalogue))
+
+    @property
+    def meeting_key(self) -> str | None:
+        """The key of the meeting that they are narrowed to, if it has one."""
+        key = self._part_key
+        return key.value if key and key.column == "meeting_key" else None
 
     @cached_property
     def withdrawn(self) -> set[str]:
         """The packs that were saved over or redacted. Only the `all_` tables have their records."""
-        return _once(
+        return once(
             self.catalogue, "withdrawn", partial(withdrawn_packs, partial(TableReader, catalogue=self.catalogue))
         )
 
@@ -393,7 +399,7 @@ class Tables(Result):
     def json_names(self) -> dict[str, str]:
         """The name of the stored JSON of each pack of the archive."""
         read = partial(TableReader("files", self.catalogue).rows, "pack", "json")
-        return _once(self.catalogue, "json names", lambda: {row["pack"]: row["json"] for row in read() if row["json"]})
+        return once(self.catalogue, "json names", lambda: {row["pack"]: row["json"] for row in read() if row["json"]})
 
     def reopened(self) -> Tables:
         """Return the same tables, without anything that was read from them."""
@@ -469,7 +475,7 @@ def _iso_date(column: str, text: str) -> dt.date:
         ) from error
 
 
-def _once[T](catalogue: Catalogue, name: str, compute: Callable[[], T]) -> T:
+def once[T](catalogue: Catalogue, name: str, compute: Callable[[], T]) -> T:
     """Compute something about a whole archive once, and not again for the tables of each meeting."""
     if (name,) not in catalogue.lookup_tables:
         catalogue.lookup_tables[name,] = compute()
@@ -589,4 +595,4 @@ def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackF
 def all_cited_files(catalogue: Catalogue) -> Mapping[str, PackFile]:
     """Return the same for every pack. They are read once, for the callers that ask about many in turn."""
     files = TableReader("files", catalogue)
-    return _once(catalogue, "files of packs", lambda: files_by_pack(files.rows(*FILE_COLUMNS), cited_names(catalogue)))
+    return once(catalogue, "files of packs", lambda: files_by_pack(files.rows(*FILE_COLUMNS), cited_names(catalogue)))

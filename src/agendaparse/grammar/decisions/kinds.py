@@ -25,6 +25,7 @@ from agendaparse.grammar.decisions.main_verbs import (
     split_statements,
     starts_with_act,
 )
+from agendaparse.grammar.decisions.predicates import find_predicates
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.meetings.nouns import PARENT_BODY
 from agendaparse.grammar.names.titles import CABINET_MEMBER
@@ -203,7 +204,9 @@ def is_lead_in(text: str) -> bool:
     if is_formula(text) or decision_kind(text) != "resolved":
         return True
     is_announced = text.rstrip("–—- ").endswith(":") or "following" in text
-    return text.lower().startswith(("that ", "to ")) or (is_announced and decides(text))
+    if is_announced and (decides(text) or any(verb.status == "denied" for verb in find_predicates(text))):
+        return True  # "The following be approved", "Not to approve:"
+    return text.lower().startswith(("that ", "to "))
 
 
 def outruns_lead_in(lead_in: str, clause: str) -> bool:

@@ -4,9 +4,12 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import groupby
+from operator import itemgetter
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions.kinds import decision_kind
+from agendaparse.grammar.decisions.lead_ins import lead_ins_of
 from agendaparse.grammar.sentences import sentences
 from agendaparse.matching.titles import Terms
 from agendaparse.matching.verdicts.records import DecidedClause, MinutedText, Verdict, VerdictName
@@ -121,12 +124,13 @@ def _passages_in(record: MinutedText) -> Iterator[Passage]:
     if not record.clauses:
         yield from _passages(DecidedClause(None, record.text, record.kind), "", record.source)
         return
-    first = record.clauses[0]
-    opening = opening_of(record.text, first.text)
-    yield from _passages(DecidedClause(None, opening, first.kind), "", record.source)
-    lead_in = "".join(statements_in(opening)[-1:])
-    for clause in record.clauses:
-        yield from _passages(clause, lead_in, record.source)
+    lead_ins = lead_ins_of(record.text, (clause.text for clause in record.clauses))
+    for opening, pairs in groupby(zip(lead_ins, record.clauses, strict=True), key=itemgetter(0)):
+        clauses = [clause for _, clause in pairs]
+        yield from _passages(DecidedClause(None, opening, clauses[0].kind), "", record.source)
+        lead_in = "".join(statements_in(opening)[-1:])
+        for clause in clauses:
+            yield from _passages(clause, lead_in, record.source)
 
 
 def _passages(clause: DecidedClause, lead_in: str, source: str) -> Iterator[Passage]:
@@ -137,11 +141,6 @@ def _passages(clause: DecidedClause, lead_in: str, source: str) -> Iterator[Pass
     for (start, end), says_so in zip(spans, own, strict=True):
         is_onward = is_onward or says_so
         yield Passage(clause.text[start:end], lead_in, clause, start, source, is_onward)
-
-
-def opening_of(text: str, first_clause: str) -> str:
-    """Return the words of a text before its first clause and the label of that."""
-    return text.partition(first_clause)[0].rstrip().rpartition(" ")[0]
 
 
 def without_conjunction(clause: str) -> str:

@@ -104,6 +104,7 @@ DECISION_CLAUSES: Final = define_record_table(
     [
         ("title", TEXT, "Title of its minute, or of the record."),
         ("clause_label", TEXT, "Its letter or number; null for a whole decision, or a sum outside the clauses."),
+        ("lead_in", TEXT, "The words that it completes, such as “That the following be rejected:”."),
         ("text", TEXT, "The text, verbatim."),
         ("kind", TEXT, "`resolved`, `recommended` or `noted`."),
         ("pounds", DECIMALS, "The sums of money that it prints."),
@@ -117,7 +118,7 @@ DECISION_CLAUSES: Final = define_record_table(
         ITEM_ID,
         MATTER_ID,
     ],
-    brief="title clause_label text kind pounds exempt",
+    brief="title clause_label lead_in text kind pounds exempt",
     label="text",
 )
 

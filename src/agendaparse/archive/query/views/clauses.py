@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from agendaparse.archive.query.rows import Readers, Row, by_id, without_flags
 from agendaparse.grammar.decisions.kinds import clause_kind, decision_kind
+from agendaparse.grammar.decisions.lead_ins import lead_ins_of
 from agendaparse.grammar.numbers.sums import sums_in
 
 
@@ -12,6 +13,7 @@ class _Passage(NamedTuple):
     label: str | None
     text: str | None
     kind: str
+    lead_in: str | None = None
 
 
 def decision_clauses(tables: Readers) -> Iterator[Row]:
@@ -23,6 +25,7 @@ def decision_clauses(tables: Readers) -> Iterator[Row]:
                 "id": f"{decision['id']}/passages/{index}",
                 "decision": decision["id"],
                 "clause_label": passage.label,
+                "lead_in": passage.lead_in,
                 "text": passage.text,
                 "kind": passage.kind,
                 "pounds": sums_in(passage.text),
@@ -36,11 +39,15 @@ def _passages(decision: Row, resolution: Row) -> Iterator[_Passage]:
         yield _Passage(None, decision["text"], decision["kind"])
         return
     kinds = clause_kinds(decision, resolution)
-    *lead_ins, ending = _around(decision["text"], clauses)
-    for lead_in, clause, kind in zip(lead_ins, clauses, kinds, strict=True):
-        yield from _if_it_has_sums(lead_in, decision)
-        yield _Passage(clause["label"], clause["text"], kind)
+    *between, ending = _around(decision["text"], clauses)
+    for above, lead_in, clause, kind in zip(between, _lead_ins(decision, clauses), clauses, kinds, strict=True):
+        yield from _if_it_has_sums(above, decision)
+        yield _Passage(clause["label"], clause["text"], kind, lead_in or None)
     yield from _if_it_has_sums(ending, decision)
+
+
+def _lead_ins(decision: Row, clauses: Sequence[Row]) -> list[str]:
+    return lead_ins_of(decision["text"], (clause["text"] for clause in clauses))
 
 
 def _if_it_has_sums(text: str, decision: Row) -> Iterator[_Passage]:
@@ -70,8 +77,8 @@ def clause_kinds(decision: Row, resolution: Row) -> list[str]:
         return list(resolution.get("clause_kinds") or ())
     if decision["kind"] == "noted":
         return ["noted"] * len(clauses)
-    lead_in = _around(decision["text"], clauses)[0]
-    kinds: list[str] = [clause_kind(lead_in, clause["text"]) for clause in clauses]
+    printed = zip(_lead_ins(decision, clauses), clauses, strict=True)
+    kinds: list[str] = [clause_kind(lead_in, clause["text"]) for lead_in, clause in printed]
     if decision["kind"] == "recommended" and "recommended" not in kinds:  # then its cue was "RECOMMENDED"
         return ["recommended"] * len(clauses)
     return kinds

@@ -9,9 +9,9 @@ from agendaparse.archive.query.views.clauses import clause_kinds
 from agendaparse.archive.query.views.outcomes import Outcomes, is_body_of
 from agendaparse.archive.query.views.reprints import Reprints, find_reprints, recommendations_in
 from agendaparse.grammar.decisions.kinds import is_formula
+from agendaparse.grammar.decisions.lead_ins import lead_ins_of
 from agendaparse.grammar.reports.restatements import Printing, printed_again
 from agendaparse.matching.verdicts.judge import judge
-from agendaparse.matching.verdicts.passages import opening_of
 from agendaparse.matching.verdicts.planning import is_one_recommendation
 from agendaparse.matching.verdicts.records import AskedClause, DecidedClause, MinutedItem, MinutedText
 
@@ -96,14 +96,20 @@ def _is_for_another_meeting(report: Row) -> bool:
 def _clause_rows(row: Row, *, is_paragraph: bool) -> list[Row]:
     """A row for each clause. The conditions or reasons under "That permission be granted" are a part of that."""
     clauses = [clause for clause in row["clauses"] or () if clause["text"]]
-    opening = opening_of(row["text"], clauses[0]["text"]) if clauses else ""
-    whole = row | {"whole": row["id"], "opening": f"{row['lead_in'] or ''} {opening}".strip()}
-    is_on_application = bool(row["references"])
-    if not clauses or is_paragraph or is_one_recommendation(whole["opening"], is_on_application=is_on_application):
-        return [whole | {"clause": row["text"], "clause_label": None, "opening": row["lead_in"] or ""}]
+    lead_in = row["lead_in"] or ""
+    openings = lead_ins_of(f"{lead_in} {row['text']}", _clause_texts(row))
+    whole = row | {"whole": row["id"]}
+    if not clauses or is_paragraph or is_one_recommendation(openings[0], is_on_application=bool(row["references"])):
+        return [whole | {"clause": row["text"], "clause_label": None, "opening": lead_in}]
     return [
-        whole | {"id": f"{row['id']}/clauses/{index}", "clause": clause["text"], "clause_label": clause["label"]}
-        for index, clause in enumerate(clauses)
+        whole
+        | {
+            "id": f"{row['id']}/clauses/{index}",
+            "clause": clause["text"],
+            "clause_label": clause["label"],
+            "opening": opening,
+        }
+        for index, (clause, opening) in enumerate(zip(clauses, openings, strict=True))
     ]
 
 

@@ -5,23 +5,18 @@ from collections.abc import Sequence
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.minutes.body.decisions import Decision
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.decisions.kinds import (
     DecisionKind,
     clause_kind,
     decides,
-    is_lead_in,
-    outruns_lead_in,
     recommended_to,
     without_advice_of_others,
     without_report_wording,
 )
+from agendaparse.grammar.decisions.lead_ins import lead_ins_of
 from agendaparse.grammar.decisions.sentences import ItemContext
-from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.models import Evidence, Resolution, ResolutionClause
-
-_TRAILING_LABEL = regex.compile(rf"(?<!\S)(?:[(\[]?[\p{{L}}\d]{{1,4}}(?:\.\d{{1,3}})*[.)\]]?|{BULLET})\s*$")
 
 
 def resolution_records(decisions: Sequence[Decision], meeting: ItemContext, ctx: Context) -> tuple[Resolution, ...]:
@@ -72,17 +67,10 @@ def _where(decision: Decision, ctx: Context) -> Evidence:
 
 
 def _clauses(decision: Decision, text: str, meeting: ItemContext, ctx: Context) -> tuple[ResolutionClause, ...]:
-    """Build the clauses. A lead-in applies until the next one, and across a subheading if the words fit."""
+    """Build the clauses, each with the kind that it has under its own lead-in."""
     models: list[ResolutionClause] = []
-    lead_in, end = "", 0
-    for clause in decision.clauses:
-        if (start := text.find(clause.text, end)) >= 0:
-            above = _TRAILING_LABEL.sub("", text[end:start]).strip()
-            if not models or is_lead_in(above):
-                lead_in = above
-            elif above[:1].isupper() and outruns_lead_in(lead_in, clause.text):
-                lead_in = ""
-            end = start + len(clause.text)
+    lead_ins = lead_ins_of(text, (clause.text for clause in decision.clauses))
+    for clause, lead_in in zip(decision.clauses, lead_ins, strict=True):
         kind, to = _classify(decision, lead_in, clause.text, meeting)
         where = ctx.where(decision.sources or sources_of(clause.blocks), text=clause.text if clause.inline else None)
         models.append(ResolutionClause(label=clause.label, text=clause.text, kind=kind, to=to, where=where))
