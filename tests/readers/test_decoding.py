@@ -1,11 +1,11 @@
 """Which bytes are text, and when its mojibake is mended."""
 
+import ftfy
 import pytest
 
 import agendaparse
 from agendaparse import limits
-from agendaparse.readers import text_formats
-from agendaparse.readers.source import identify
+from agendaparse.readers.source import HEAD_SIZE, identify
 
 
 @pytest.mark.parametrize("letter", "●═━”")
@@ -20,10 +20,16 @@ def test_bytes_with_many_control_characters_are_not_text():
 
 @pytest.mark.parametrize("line", ["£7\n", "£7\r"])
 def test_too_many_lines_are_refused_before_they_are_mended(monkeypatch, line):
-    monkeypatch.setattr(limits, "MAX_LINES", 10)
-    monkeypatch.setattr(text_formats, "without_mojibake", pytest.fail)
-    with pytest.raises(agendaparse.TooLargeError, match="10 lines"):
-        agendaparse.parse((line * 11).encode())
+    mended = []
+    monkeypatch.setattr(limits, "MAX_LINES", 2000)
+    monkeypatch.setattr(ftfy, "fix_text", lambda text, **options: mended.append(len(text)) or text)
+    with pytest.raises(agendaparse.TooLargeError, match="2,000 lines"):
+        agendaparse.parse((line * 2001).encode())
+    assert max(mended) <= HEAD_SIZE
+
+
+def test_a_page_with_a_byte_order_mark_is_html_wherever_it_is_cut():
+    assert identify("\ufeff<!doctype html>\nPier ●".encode()[:-1]) == "text/html"
 
 
 def test_pages_that_only_a_line_marks_count_towards_the_limit(monkeypatch):

@@ -55,4 +55,4 @@ def test_a_corrected_clause_keeps_its_kind_and_has_no_old_sum_beside_it():
     decision = {"text": "(a) Spend £90. (b) Wait.", "kind": "resolved"}
     clauses = [{"label": "a", "text": "Spend £900."}, {"label": "b", "text": ""}]
     passages = _passages(decision, {"clauses": clauses, "clause_kinds": ["noted", "resolved"]})
-    assert list(passages) == [("a", "Spend £900.", "noted"), ("b", "", "resolved")]
+    assert list(passages) == [("a", "Spend £900.", "noted", None), ("b", "", "resolved", None)]

@@ -10,7 +10,8 @@ from agendaparse.grammar.applications.outcomes import read_outcome
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, attendance_label
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.decisions.cues import find_cues, opening_cue
-from agendaparse.grammar.decisions.kinds import decision_kind, recommended_to
+from agendaparse.grammar.decisions.kinds import clause_kind, recommended_to
+from agendaparse.grammar.decisions.lead_ins import lead_ins_of
 from agendaparse.grammar.decisions.paragraph_kinds import is_operative
 from agendaparse.grammar.decisions.predicates import has_past_form
 from agendaparse.grammar.decisions.sentences import is_remark
@@ -250,10 +251,13 @@ def resolution_of(
     """A decision without its evidence. The grammar reads its kind, and that of each clause."""
     opening = opening_cue(f"{cue.rstrip(':')}:", emphasised=True)
 
-    def classify(words: str) -> dict[str, Any]:
-        kind = decision_kind(words, opening.verb if opening else "resolved")
-        to = name_case(recommended_to(f"{cue} {words}") or "") if kind == "recommended" else None
+    def classify(words: str, lead_in: str = "") -> dict[str, Any]:
+        kind = clause_kind(lead_in, words, opening.verb if opening else "resolved")
+        to = name_case(recommended_to(f"{cue} {lead_in} {words}") or "") if kind == "recommended" else None
         return {"kind": kind, "to": to or None}
 
-    classified = tuple(models.ResolutionClause(**dict(clause), **classify(clause.text)) for clause in clauses)
+    printed = zip(clauses, lead_ins_of(text, (clause.text for clause in clauses)), strict=True)
+    classified = tuple(
+        models.ResolutionClause(**dict(clause), **classify(clause.text, lead_in)) for clause, lead_in in printed
+    )
     return models.Resolution(text=text, basis=basis, clauses=classified, **classify(text))
