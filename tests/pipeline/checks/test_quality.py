@@ -8,7 +8,8 @@ import agendaparse
 from agendaparse.cli.summary import print_summary
 from agendaparse.corrections import Change, correct
 from agendaparse.display.console import render_text
-from agendaparse.models import AgendaPack, Diagnostic, Section, Source, Where
+from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Section, Source, Where
+from agendaparse.pipeline.checks.completeness.parts import _is_led_by_chair
 from agendaparse.pipeline.checks.quality import reassessed, with_quality
 from tests.pipeline.checks.sample_minutes import MINUTES, UNDATED
 from tests.support.corpus import parsed
@@ -85,6 +86,11 @@ def test_the_chair_as_the_lead_of_an_item_is_no_membership(lead):
     table = "\n".join(f"|{row}|" for row in ("No.|Item|Lead", "---|---|---", *rows))
     pack = agendaparse.parse_text(f"# Health Board\n\nDate: Tuesday 4 June 2030\n\n## Agenda\n\n{table}")
     assert (len(pack.agenda), pack.quality.reasons) == (3, ())
+
+
+def test_a_list_of_members_that_was_read_as_agenda_items_needs_review():
+    agenda = [AgendaItem(number="1", title="Ann Ash (Chair)")]
+    assert not _is_led_by_chair("1. Ann Ash (Chair)", agenda)
 
 
 def test_a_section_has_the_reasons_of_its_own_pages_most_serious_first():

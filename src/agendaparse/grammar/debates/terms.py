@@ -9,7 +9,7 @@ ASSENT = "grant"
 """The term for agreeing to something, or having it done, which says nothing of what that is."""
 
 _WHOLE_WORDS = {"not": "no", "never": "no", "signed": ASSENT, "actioned": ASSENT}  # unlike "noted" and "signs"
-_ASSENTING = """
+_WORDS_OF_ASSENT = """
     accept adopt agree agreement ahead allow appoint arrange authorise award carried choose chosen commission confirm
     derbyn done elect employ endorse engage follow implement instruct nominate organise pass proceed ratify resolve
     select undertake undertaken yes"""
@@ -71,7 +71,7 @@ _EMPTY_WORDS = MEMBER_TITLE_WORDS.union(
     have in is it item its listed made make matter members motion of on once permission planning presented proposal
     proposed regarding resolution s should so such that the their them there these this to was we were with""".split()
 )
-_ASSENTING_STEMS = frozenset(map(stem, _ASSENTING.split()))
+_ASSENTING = frozenset(map(stem, _WORDS_OF_ASSENT.split()))
 _BROADER_TERM = {term_of(word): term_of(term) for term, words in _RELATED.items() for word in words.split()}
 
 
@@ -89,7 +89,7 @@ def terms_in(text: str) -> dict[str, str]:
 def _term_of(word: str) -> str:
     if word in _WHOLE_WORDS:
         return _WHOLE_WORDS[word]
-    if stem(word) in _ASSENTING_STEMS:
+    if stem(word) in _ASSENTING:
         return ASSENT
     term = term_of(word)
     return _BROADER_TERM.get(term, term)
