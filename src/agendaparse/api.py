@@ -267,12 +267,12 @@ class FileParser:
         return with_corrections(pack, by_hash)
 
     def _with_unused_corrections(self, pack: AgendaPack) -> AgendaPack:
-        """Warn if a file of corrections is for none of the files. It need not be for each of them."""
+        """Warn if the corrections are for none of the files. They need not be for each of them."""
         if self.corrections is None or isinstance(self.corrections, Mapping):
             return pack
-        from agendaparse.corrections.apply import with_unused_file_noted
+        from agendaparse.corrections.unused import with_unused_noted
 
-        return with_unused_file_noted(pack, self.corrections)
+        return with_unused_noted(pack, self.corrections)
 
     def _parse_front(
         self, pdf: Source, table_reader: TableReader | None, progress: Progress | None, *, is_merged: bool

@@ -153,6 +153,8 @@ def run_batch(
             accepted = summary.parsed or summary.duplicates or summary.skipped or held_back
             summary.empty = tuple(map(without_login, names if rejected and not accepted else empty))
             summary.model = usage
+            if corrections is not None and not summary.interrupted:
+                _warn_of_unused(corrections, setup.corrections, store)
             return summary
     finally:
         if running_engine is not engine:
@@ -232,6 +234,15 @@ def _load_profile(profile: ProfileLike | None) -> Profile | None:
     from agendaparse.profiles import as_profile
 
     return as_profile(profile)
+
+
+def _warn_of_unused(path: str | os.PathLike[str], given: Mapping[str, Corrections], store: Store) -> None:
+    """Warn if the corrections of a run fit no paper of the archive."""
+    from agendaparse.archive.linking.files import rows_in
+    from agendaparse.archive.storage.manifest import load_catalogue
+    from agendaparse.corrections.unused import warn_unless_used
+
+    warn_unless_used(path, given, (row["pack"] for row in rows_in(load_catalogue(store), "files", "pack")))
 
 
 def _load_corrections(path: str | os.PathLike[str] | None) -> Mapping[str, Corrections]:

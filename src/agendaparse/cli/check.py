@@ -20,7 +20,7 @@ from agendaparse.cli.output import (
     exit_codes,
     write_rows,
 )
-from agendaparse.cli.reading import ParseOptions, reporting_unmatched
+from agendaparse.cli.reading import ParseOptions, reporting_unmatched, reporting_unused
 from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import AgendaParseError
@@ -70,14 +70,19 @@ def check(
       agendaparse check minutes/ pack.pdf parsed.jsonl
       agendaparse check minutes/ --profile council.toml --compare
     """  # noqa: D301 (click needs the \b character itself)
-    with exit_codes(), reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
+    with (
+        exit_codes(),
+        reporting_reader(model_options) as reader,
+        reporting_unmatched() as unmatched,
+        reporting_unused(corrections) as given,
+    ):
         from agendaparse.inspection.triage.collect import check as check_sources
 
         target, output_format = choose_output(output, format, "text", bom=bom, sources=[*sources, corrections, profile])
         if review is not None:
             check_output(review, "folder")
         options = ParseOptions(
-            password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile), reader=reader,
+            password=password, ocr=ocr, corrections=given, profile=load_profile(profile), reader=reader,
             unmatched=unmatched,
         )  # fmt: skip
         parser, compared = (partial(_parse_with, options), options.profile) if compare else (options.parse, None)

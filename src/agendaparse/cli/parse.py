@@ -33,7 +33,7 @@ from agendaparse.cli.output import (
     exit_codes,
     is_folder,
 )
-from agendaparse.cli.reading import ParseOptions, reporting_unmatched, write_each
+from agendaparse.cli.reading import ParseOptions, reporting_unmatched, reporting_unused, write_each
 from agendaparse.display.console import escape_controls, render_text
 from agendaparse.errors import UsageError
 from agendaparse.exporters.output_files.paths import check_output
@@ -100,7 +100,12 @@ def parse(
       agendaparse parse pack.pdf --model manual         write requests for a language model
       curl -s URL | agendaparse parse -                 from standard input
     """  # noqa: D301 (click needs the \b character itself)
-    with exit_codes() as status, reporting_reader(model_options) as reader, reporting_unmatched() as unmatched:
+    with (
+        exit_codes() as status,
+        reporting_reader(model_options) as reader,
+        reporting_unmatched() as unmatched,
+        reporting_unused(corrections) as given,
+    ):
         format = _checked_format(format or _FORMAT_OF_SUFFIX.get(os.path.splitext(output or "")[1].lower()), max_chars)
         options = ParseOptions(
             checked_pages(pages),
@@ -109,7 +114,7 @@ def parse(
             ocr,
             input_format,
             tables,
-            corrections,
+            given,
             _part_names(parts),
             profile=load_profile(profile),
             reader=reader,

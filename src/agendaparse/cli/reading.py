@@ -16,6 +16,7 @@ from agendaparse.errors import AgendaParseError, ModelError, UsageError
 from agendaparse.utils.logs import is_debugging
 
 if TYPE_CHECKING:
+    from agendaparse.corrections.unused import GivenCorrections
     from agendaparse.model_reader.reader import ModelReader
     from agendaparse.models import AgendaPack, PartName
     from agendaparse.pipeline.checks.profile_entries import UnmatchedEntries
@@ -32,7 +33,7 @@ class ParseOptions:
     ocr: bool | None = None
     form: FormatName | None = None
     tables: TablesName = "auto"
-    corrections: Path | None = None
+    corrections: GivenCorrections | None = None
     parts: tuple[PartName, ...] | None = None
     profile: Profile | None = None
     reader: ModelReader | None = None
@@ -55,14 +56,29 @@ class ParseOptions:
                 pages=self.pages,
                 progress=bar.step,
                 tables=self.tables,
-                corrections=self.corrections,
+                corrections=self.corrections.argument if self.corrections else None,
                 parts=self.parts,
                 profile=self.profile,
                 model=self.reader,
             )
+        if self.corrections is not None:
+            self.corrections.note_paper(pack)
         if self.unmatched is not None:
             self.unmatched.add(unmatched_in(pack, self.profile))
         return pack
+
+
+@contextmanager
+def reporting_unused(corrections: Path | None) -> Iterator[GivenCorrections | None]:
+    """Load a command's corrections, and warn when it ends if they fitted none of its papers."""
+    if corrections is None:
+        yield None
+        return
+    from agendaparse.corrections.unused import GivenCorrections
+
+    given = GivenCorrections(corrections)
+    yield given
+    given.warn_if_unused()
 
 
 @contextmanager

@@ -3,14 +3,16 @@
 import os
 from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy
-from pathlib import Path
 from typing import Any, Final
 
 from pydantic import ValidationError
 
 from agendaparse.corrections.actions import put_cued_actions_first
 from agendaparse.corrections.added import main_words
+from agendaparse.corrections.cells import changed_cells
+from agendaparse.corrections.clauses import put_clause_in_order
 from agendaparse.corrections.comparison import Comparison, as_text, compare_all, same_value
+from agendaparse.corrections.conflicts import describe_conflict, without_conflicts
 from agendaparse.corrections.find import (
     Found,
     Json,
@@ -18,24 +20,25 @@ from agendaparse.corrections.find import (
     insert_in_order,
     path_of,
     records_like,
-    split_path,
     steps_of,
     value_at,
 )
+from agendaparse.corrections.full_text import correct_full_text
+from agendaparse.corrections.full_text.page_breaks import with_moved_page_breaks
 from agendaparse.corrections.motions import ParsedMinute, follow_motions
 from agendaparse.corrections.reshaped import colours_for, width_of
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
+from agendaparse.corrections.unused import with_unused_noted
 from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
 from agendaparse.matching.derived import History, with_derived_values
 from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.matching.exempt.packs import with_renewed_flags
-from agendaparse.models import AgendaPack, Correction, Diagnostic, Source
+from agendaparse.models import AgendaPack, Correction, Diagnostic
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
 from agendaparse.pipeline.checks.quality import reassessed
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.paths import expand_home
 
 _TRACKED: Final = (
     "minutes[0].items[0]",
@@ -60,7 +63,7 @@ def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[s
         The corrected pack. If a single file was given and is for another paper, a diagnostic says so.
 
     Warns:
-        AgendaParseWarning: A single file was given and is for another paper.
+        AgendaParseWarning: The file or folder has no corrections for the paper.
     """
     if isinstance(given, Mapping) and given and not any(isinstance(saved, Corrections) for saved in given.values()):
         warn_caller(
@@ -74,36 +77,7 @@ def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[s
         return correct(pack, saved.changes)
     if isinstance(given, Mapping):
         return pack
-    return _with_other_paper_noted(pack, given, by_hash)
-
-
-def with_unused_file_noted(pack: AgendaPack, given: str | os.PathLike[str]) -> AgendaPack:
-    """Warn, as `with_corrections` does, if a file of corrections is for none of the files of a pack."""
-    by_hash = load_corrections(given)
-    if _has_corrections(pack.source, by_hash):
-        return pack
-    return _with_other_paper_noted(pack, given, by_hash)
-
-
-def _has_corrections(source: Source, by_hash: Mapping[str, Corrections]) -> bool:
-    """One of the files of a merged pack may be an e-mail, which has files of its own."""
-    return source.sha256 in by_hash or any(_has_corrections(file, by_hash) for file in source.files)
-
-
-def _with_other_paper_noted(
-    pack: AgendaPack, given: str | os.PathLike[str], by_hash: Mapping[str, Corrections]
-) -> AgendaPack:
-    """A folder need not have corrections for every paper."""
-    if Path(expand_home(given)).is_dir():
-        return pack
-    names = ", ".join(repr(corrections.name or corrections.sha256[:12]) for corrections in by_hash.values())
-    paper = repr(pack.source.name) if pack.source.name else "this paper"
-    warn_caller(
-        f"No corrections are applied to {paper}: {os.fspath(given)!r} is for another paper, {names}. "
-        "Corrections apply only to a file with identical content."
-    )
-    unplaced = Diagnostic(code="correction-unplaced", message=f"The corrections are for another paper: {names}.")
-    return reassessed(pack.model_copy(update={"diagnostics": (*pack.diagnostics, unplaced)}))
+    return with_unused_noted(pack, given)
 
 
 @checks_types()
@@ -116,24 +90,30 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
 
     Returns:
         The corrected pack. Its `corrections` lists each change with the parsed value. Its `diagnostics` reports
-            corrections that are no longer needed, outdated or unplaced, and drops the warnings that they resolve.
+            corrections that are no longer needed, outdated, unplaced or in conflict, and drops the warnings that they
+            resolve.
 
     Raises:
         UsageError: A value is not valid for its field.
     """
     result = pack.model_dump(mode="json")
-    comparisons = compare_all(result, changes)  # before any of them is applied
+    comparisons = without_conflicts(compare_all(result, changes))  # before any of them is applied
     parsed = {id(found.record): found for found in _tracked_records(result)}
     minutes = [ParsedMinute(item) for paper in result["minutes"] for item in paper["items"]]
-    applied = _apply_all(result, [comparison for comparison in comparisons if comparison.applies])
+    needed = [comparison for comparison in comparisons if comparison.applies]
+    correct_full_text(pack, result, needed)
+    applied = _apply_all(result, needed)
     _validated(result)  # before the corrected values are relied on
+    for comparison, record in applied:
+        if comparison.found and comparison.change.action == "add" and comparison.field == ("clauses",):
+            put_clause_in_order(comparison.found.record, record)
     written = {id(record): comparison.change for comparison, record in applied}
     for minute in minutes:
         follow_motions(minute, written)
         put_cued_actions_first(minute.item)
     origins = {now.steps: was.steps for now in _tracked_records(result) if (was := parsed.get(id(now.record)))}
     history = History({steps: _record_at(pack, origin) for steps, origin in origins.items()})
-    corrected = with_derived_values(_validated(result), history)
+    corrected = with_moved_page_breaks(with_derived_values(_validated(result), history), pack)
     moved = _moved_minutes(origins)
     remaining = remaining_diagnostics(pack, corrected, moved) if applied else pack.diagnostics
     notes = (_diagnostic(comparison) for comparison in comparisons if comparison.state != "needed")
@@ -141,7 +121,7 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
         "diagnostics": (*remaining, *relinked(notes, moved)),
         "corrections": (
             *pack.corrections,
-            *(_correction_record(result, comparison, record) for comparison, record in applied),
+            *(listed for comparison, record in applied for listed in _correction_records(result, comparison, record)),
         ),
     }
     corrected = corrected.model_copy(update=update)
@@ -215,20 +195,19 @@ def _apply_change(comparison: Comparison) -> Json:
     change = comparison.change
     value = deepcopy(comparison.value)
     if change.action == "correct":
-        field = split_path(change.path)[1]
+        field = comparison.field
         if field == ("rows",) and record.get("colours") and width_of(value):
             record["colours"] = colours_for(value, record)
-        if (holder := value_at(record, field[:-1])) is not None:  # another correction may have deleted it
-            holder[field[-1]] = value
+        value_at(record, field[:-1])[field[-1]] = value
     elif change.action == "add":
-        rows = value_at(record, steps_of(change.path)[-1:])
+        rows = value_at(record, comparison.field)
         record = value
         insert_in_order(rows, record)
     return record
 
 
-def _correction_record(result: Json, comparison: Comparison, target: Json) -> Correction:
-    """The `Correction` that records an applied change, with its path after all changes."""
+def _correction_records(result: Json, comparison: Comparison, target: Json) -> list[Correction]:
+    """The records of an applied change, with its path after all changes. A table has one for each cell."""
     assert comparison.found is not None
     change = comparison.change
     found = comparison.found
@@ -242,9 +221,15 @@ def _correction_record(result: Json, comparison: Comparison, target: Json) -> Co
         kind = found.steps if change.action == "correct" else (*steps_of(change.path), 0)
         paths = (candidate.steps for candidate in records_like(result, kind) if candidate.record is target)
         now = next(paths, kind)  # there is none if the record was struck
-        field = split_path(change.path)[1] if change.action == "correct" else ()
+        field = comparison.field if change.action == "correct" else ()
         path = path_of((*now, *field))
-    return Correction(action=change.action, path=path, read=None if read is None else as_text(read), where=change.where)
+    is_table = change.action == "correct" and isinstance(read, list)
+    cells = changed_cells(comparison.field, read, comparison.value) if is_table else None
+    earlier = {path + path_of(cell): value_at(read, cell) for cell in cells or [()]}
+    return [
+        Correction(action=change.action, path=path, read=None if value is None else as_text(value), where=change.where)
+        for path, value in earlier.items()
+    ]
 
 
 def _diagnostic(comparison: Comparison) -> Diagnostic:
@@ -252,6 +237,9 @@ def _diagnostic(comparison: Comparison) -> Diagnostic:
     if comparison.state == "agreed":
         code = "correction-agreed"
         finding = "is now parsed as it was corrected"
+    elif comparison.state == "overruled":
+        code = "correction-conflict"
+        finding = describe_conflict(comparison)
     elif change.action == "strike" and comparison.found is None:
         code = "correction-unplaced"
         finding = "was deleted, but a similar record is in the result and was kept"

@@ -45,14 +45,14 @@ from agendaparse.corrections.papers import (
     with_confirmed_path,
     with_current_path,
 )
-from agendaparse.corrections.reshaped import for_each_part, for_table, width_of
+from agendaparse.corrections.reshaped import for_each_part, for_table, with_blank_headings, would_shift_cells
 from agendaparse.corrections.saved import Change
 from agendaparse.corrections.struck import Match, find_struck
 from agendaparse.grammar.text import normalise
 
-State = Literal["agreed", "needed", "outdated", "unplaced"]
+State = Literal["agreed", "needed", "outdated", "unplaced", "overruled"]
 """The parser now gives the corrected value (`agreed`), the same as before (`needed`) or a third one (`outdated`), or
-the record cannot be identified (`unplaced`)."""
+the record cannot be identified (`unplaced`). A correction that another one contradicts is `overruled`."""
 
 _STATE_OF_STRIKE: Final[dict[Match, State]] = {
     "same": "needed", "changed": "outdated", "uncertain": "unplaced", "gone": "agreed",
@@ -82,6 +82,19 @@ class Comparison:
     def applies(self) -> bool:
         """Whether the correction changes the result."""
         return self.state in ("needed", "outdated")
+
+    @property
+    def field(self) -> Steps:
+        """The path in the found record of the field or list that changes; empty for a deletion."""
+        if self.change.action == "correct":
+            return split_path(self.change.path)[1]
+        return steps_of(self.change.path)[-1:] if self.change.action == "add" else ()
+
+    @property
+    def target(self) -> Steps:
+        """The path in the result of the field, list or record that changes. It must have been found."""
+        assert self.found is not None
+        return (*self.found.steps, *self.field)
 
     @property
     def value(self) -> Any:
@@ -275,9 +288,9 @@ def _compare_field(result: Json, change: Change) -> Comparison:
         return Comparison(change, "unplaced")
     now = value_at(found.record, field)
     if "colours" in found.record and field in (("rows",), ("columns",)):
-        change = for_table(change, found.record)
-        if now and change.read and width_of(now) not in (width_of(change.read), width_of(change.value)):
-            return Comparison(change, "unplaced")  # its cells would be under the wrong headers
+        change = for_table(with_blank_headings(change), found.record)
+        if would_shift_cells(change, now):
+            return Comparison(change, "unplaced")
     return Comparison(change, _state(now, change), found, now)
 
 

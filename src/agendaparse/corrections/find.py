@@ -22,6 +22,7 @@ _PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$|^basis$|^level$")  
 _CLASSIFICATIONS = frozenset(
     {"kind", "outcome", "status", "previous_status", "ratings", "role", "direction", "withdrew", "deferred"}
 )
+_INFERRED_FIELDS = ("agenda_item", "status_source", "not_held", "report")
 _WORDING_FIELDS = ("text", "title", "interest", "person")
 _PAGE_NUMBER = re.compile(r"\bpage \d+(?: of \d+)?", re.IGNORECASE)
 _SPACE_BETWEEN_LETTERS = re.compile(r"(?<!\d) (?!\d)")  # "car park", but not "item 4" or "1 2"
@@ -113,7 +114,7 @@ def find_same(known: list[Found], sought: Found) -> Found | None:
     """
     if sought.record and _is_blank(sought.record, sought.record):  # an item without number and title
         return _only(found for found in known if is_in_place(found, sought) and _is_blank(found.record, sought.record))
-    similar = [(similarity(sought.record, found.record), found) for found in known if _may_overlap(found, sought)]
+    similar = [(similarity(sought.record, found.record), found) for found in known if may_overlap(found, sought)]
     best = max((share for share, _ in similar), default=0.0)
     if best < MIN_SIMILARITY:
         return None
@@ -140,7 +141,7 @@ def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> 
     same = find_same(known, sought) or find_same(known, Found(sought.steps, with_field(sought.record, field, value)))
     if same is not None:
         return same
-    nearby = [found for found in known if _may_overlap(found, sought)]
+    nearby = [found for found in known if may_overlap(found, sought)]
     rest = {name: content for name, content in sought.record.items() if name != field[0]}
     return (
         _only(found for found in nearby if is_resized(sought.record, found.record))
@@ -270,6 +271,11 @@ def is_provenance(field: str) -> bool:
     return _PROVENANCE_FIELD.search(field) is not None
 
 
+def is_as_printed(field: str) -> bool:
+    """Whether the text of a field is the paper's own, and not the parser's word for something."""
+    return not is_provenance(field) and field not in _CLASSIFICATIONS and field not in _INFERRED_FIELDS
+
+
 def is_empty(value: Any) -> bool:
     """Whether a field is empty. Zero is a value."""
     return value is None or value is False or value in ("", [], {})
@@ -296,7 +302,7 @@ def _filled_in_any(records: Any) -> Json | None:
     return filled if "text" in filled or "title" in filled else None
 
 
-def _may_overlap(found: Found, other: Found) -> bool:
+def may_overlap(found: Found, other: Found) -> bool:
     """Whether two records overlap, or one of them has no position."""
     return not (found.is_positioned and other.is_positioned) or overlap(found.where, other.where) > 0
 

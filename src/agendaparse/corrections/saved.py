@@ -100,18 +100,35 @@ def load_corrections(place: str | os.PathLike[str]) -> dict[str, Corrections]:
 
 
 def _merged(several: list[Corrections]) -> Corrections:
-    """Merge the files for one paper, dropping repeated changes and files that a later one includes."""
+    """Merge the files for one paper, dropping repeated changes and files that a later one includes.
+
+    Two files may continue from the same one. A change that either has undone or altered is dropped from the other.
+    """
     if len(several) == 1:
         return several[0]
     followed = {earlier for corrections in several for earlier in corrections.follows if earlier}
     kept = [corrections for corrections in several if corrections.saved not in followed]
-    changes = {
-        change.model_dump_json(exclude={"where", *_LATER_FIELDS}): change
-        for corrections in kept
-        for change in corrections.changes
-    }
+    changes: dict[str, Change] = {}
+    undone = {key for corrections in kept for key in _inherited_by(corrections, several) - _by_key(corrections).keys()}
+    for corrections in kept:
+        stale = _inherited_by(corrections, several) & undone
+        for key, change in _by_key(corrections).items():
+            if key not in stale:
+                changes.pop(key, None)  # the last to be saved comes last
+                changes[key] = change
     follows = sorted(followed | {corrections.saved for corrections in several[:-1]})
     return several[-1].model_copy(update={"changes": tuple(changes.values()), "follows": tuple(follows)})
+
+
+def _by_key(corrections: Corrections) -> dict[str, Change]:
+    """The changes of a file, by a text that is the same in each file that has the change."""
+    return {change.model_dump_json(exclude={"where", *_LATER_FIELDS}): change for change in corrections.changes}
+
+
+def _inherited_by(corrections: Corrections, several: list[Corrections]) -> set[str]:
+    """The keys of the changes in the files that one continues from."""
+    followed = (earlier for earlier in several if earlier.saved and earlier.saved in corrections.follows)
+    return {key for earlier in followed for key in _by_key(earlier)}
 
 
 def _files(place: Path) -> Iterator[Path]:

@@ -10,6 +10,13 @@ ENTRIES = (
         "Nothing.",
     ),
     CatalogueEntry(
+        "correction-conflict",
+        "warning",
+        "Two files of corrections disagree about one value. The later one was applied, or the one that deletes the "
+        "record.",
+        "Run `agendaparse review` on the paper with these corrections, check the value, and save to the same folder.",
+    ),
+    CatalogueEntry(
         "correction-outdated",
         "warning",
         "The parser's value has changed since the correction was saved, but still differs from it. The correction "

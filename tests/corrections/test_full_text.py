@@ -1,0 +1,163 @@
+"""Misread words and cells are corrected in the running text too. Other corrections leave it alone."""
+
+from functools import cache
+
+import pytest
+
+import agendaparse
+from agendaparse import models as m
+from agendaparse.corrections import correct
+from agendaparse.corrections.find import split_path, steps_of, value_at
+from agendaparse.corrections.full_text.misreadings import replaced, replacements_in
+from tests.corrections.changes import at, change, codes
+from tests.split import joining
+
+SENTENCE = "that £412 be spent on the old pier in May."
+PRINTED = f"It was resolved {SENTENCE} The lamps cost £412 too."
+
+
+def corrected(pack, path, value):
+    """Correct one field, as the review page would."""
+    result = pack.model_dump(mode="json")
+    record = value_at(result, split_path(path)[0])
+    saved = {name: field for name, field in record.items() if isinstance(field, str) or name in ("columns", "person")}
+    made = change(
+        "correct", path, record=saved, where=record["where"], within=(), value=value,
+        read=value_at(result, steps_of(path)),
+    )  # fmt: skip
+    after = correct(pack, [made])
+    assert not [code for code in codes(after) if code.startswith("correction-")]
+    return after
+
+
+@pytest.mark.parametrize(
+    ("printed", "read", "value", "expected"),
+    [
+        (PRINTED, SENTENCE, SENTENCE.replace("412", "4,120"), PRINTED.replace("412", "4,120", 1)),
+        (PRINTED, SENTENCE, SENTENCE.replace("be", "not be"), PRINTED.replace(" be", " not be")),
+        (PRINTED, SENTENCE, SENTENCE.replace("old ", ""), PRINTED.replace("old ", "")),
+        (PRINTED, SENTENCE, SENTENCE.replace("old pier", "oldpier"), PRINTED.replace("old pier", "oldpier")),
+        ("Cllr Srnith moved it.", "Srnith", "Smith", "Cllr Smith moved it."),
+        ("Target: 3 days", "3", "8", "Target: 8 days"),
+        ("to meet again in May", "to meet again in May", "to meet again in June", "to meet again in June"),
+        (f"{SENTENCE} {SENTENCE}", SENTENCE, SENTENCE.replace("4", "9"), f"{SENTENCE} {SENTENCE}".replace("4", "9")),
+    ],
+)
+def test_misread_words_are_replaced(printed, read, value, expected):
+    assert replaced(printed, replacements_in({("text",): printed}, read, value, is_heading=False)) == expected
+
+
+@pytest.mark.parametrize(
+    ("printed", "read", "value"),
+    [
+        ("Cllr Ash moved it.", "Ash", "Elm"),
+        ("Cllr Ash moved it.", "Ash", "Ann Ash"),
+        ("Target 3, actual 3", "3", "8"),
+        (PRINTED, SENTENCE, "that £412 be spent on the old pier"),
+        (PRINTED, SENTENCE, f"{SENTENCE} The lamps cost £412 too."),
+        (PRINTED, SENTENCE, "that £412 be spent in May."),
+        (PRINTED, SENTENCE, "that a bench be bought for the green."),
+        (PRINTED, SENTENCE, SENTENCE.replace("May", "May, the lamps cost £412")),
+        ("The lamps cost £412 too.", SENTENCE, SENTENCE.replace("412", "472")),
+    ],
+)
+def test_other_corrections_replace_nothing(printed, read, value):
+    assert list(replacements_in({("text",): printed}, read, value, is_heading=False)) == []
+
+
+MINUTES = [
+    "# CABINET", "Minutes of the meeting held on 2 April 2035", "Present: Councillors Ash (Chair), Elm and Srnith",
+    "# 1. Pler", "Councillor Ash moved, seconded by Councillor Elm, that the fees for the pier rise by 2% in May.",
+    "The motion was carried.", f"RESOLVED {SENTENCE}",
+    "# 2. Quay", f"RESOLVED {SENTENCE}", "It was agreed that £472 be spent on the old quay in May.",
+]  # fmt: skip
+
+
+@cache
+def minutes(write):
+    return agendaparse.parse(write(MINUTES), ocr=False)
+
+
+@pytest.mark.parametrize("write", [joining.pdf, joining.word, joining.markdown])
+def test_a_sum_is_corrected_only_in_its_own_minute(write):
+    pack = corrected(minutes(write), "minutes[0].items[1].resolutions[0].text", SENTENCE.replace("412", "912"))
+    chunks = " ".join(chunk.text for chunk in pack.chunks())
+    for text in (pack.sections[0].text, pack.to_markdown(), pack.minutes[0].to_markdown(), chunks):
+        assert (text.count("£412"), text.count("£912")) == (1, 1)
+        assert text.index("£412") < text.index("£912")
+
+
+@pytest.mark.parametrize(
+    ("path", "value", "old", "new"),
+    [
+        ("items[0].title", "Pier", "Pler", "Pier"),
+        ("attendance[2].person", {"name": "Smith"}, "Srnith", "Smith"),
+        ("items[0].paragraphs[1].text", "The motion was not carried.", "was carried", "was not carried"),
+        ("items[0].motions[0].proposer", {"name": "Elm"}, "", ""),
+        ("items[0].resolutions[0].kind", "recommended", "", ""),
+        ("items[1].resolutions[0].text", "that £472 be spent on the old quay in May.", "", ""),
+    ],
+)
+def test_the_section_follows_only_what_was_misread(path, value, old, new):
+    parsed = minutes(joining.word)
+    assert corrected(parsed, f"minutes[0].{path}", value).sections[0].text == parsed.sections[0].text.replace(old, new)
+
+
+def report(*blocks, **fields):
+    section = m.Section(kind="report", title=fields.get("title"), blocks=blocks)
+    return m.AgendaPack(source=m.Source(sha256="0" * 64), sections=[section], reports=[m.Report(**fields)])
+
+
+def test_a_title_is_corrected_in_the_title_block_and_the_name_of_its_section():
+    parsed = report(
+        m.SectionBlock(kind="heading", text="Harbour Fces"), title="Harbour Fces", header={"Re": "Harbour Fces"}
+    )
+    assert "Fces" not in corrected(parsed, "reports[0].title", "Harbour Fees").model_dump_json(exclude={"corrections"})
+
+
+def test_a_page_still_starts_at_the_same_word():
+    block = m.SectionBlock(kind="paragraph", text=SENTENCE, page_breaks=[(SENTENCE.index("old"), 2)])
+    parsed = report(block, title="Pier", recommendations=[m.Recommendation(text=SENTENCE)])
+    pack = corrected(parsed, "reports[0].recommendations[0].text", SENTENCE.replace("412", "412,000"))
+    (block,) = pack.sections[0].blocks
+    assert (block.text[:13], block.text[block.page_breaks[0][0] :]) == ("that £412,000", "old pier in May.")
+
+
+ROWS = [["Quay", "North", "412"], ["Quay", "South", ""], ["Quay", "South", ""]]
+
+
+@pytest.mark.parametrize(
+    ("printed", "value", "expected"),
+    [
+        (ROWS, [*ROWS[:2], ["Quay", "South", "9"]], [*ROWS[:2], ["Quay", "South", "9"]]),
+        (
+            [ROWS[0], ["", "South", ""], ["", "South", ""]],  # "Quay" spans the rows
+            [ROWS[0], ["Quay", "East", ""], ROWS[2]],
+            [ROWS[0], ["", "East", ""], ["", "South", ""]],
+        ),
+        (
+            [["", *row] for row in ROWS],
+            [["Quay", "North", "472"], *ROWS[1:]],
+            [["", "Quay", "North", "472"], *(["", *row] for row in ROWS[1:])],
+        ),
+        (ROWS, ROWS[:1], ROWS[:1]),
+    ],
+)
+def test_a_cell_is_corrected_in_its_own_row_and_table(printed, value, expected):
+    blocks = [m.SectionBlock(kind="table", table=m.Table(rows=printed), where=at(top)) for top in (100, 300)]
+    parsed = report(*blocks, title="Pier", tables=[m.Table(title="Fees", rows=ROWS, where=at(300))])
+    other, own = corrected(parsed, "reports[0].tables[0].rows", value).sections[0].blocks
+    assert (other, own.table) == (blocks[0], m.Table(rows=expected))
+
+
+CELLS = {"Measure": "Berths let", "Target": "40", "Actual": "38"}
+
+
+@pytest.mark.parametrize(("field", "value"), [("actual", "88"), ("cells", CELLS | {"Actual": "88"})])
+def test_a_figure_of_a_rag_row_is_corrected_in_its_cells_and_its_section(field, value):
+    table = m.Table(rows=[["Boats sold", "38", "38"], list(CELLS.values())])
+    rag_table = m.RagTable(rows=[m.RagRow(title="Berths let", actual="38", cells=CELLS)])
+    parsed = report(m.SectionBlock(kind="table", table=table)).model_copy(update={"rag_tables": (rag_table,)})
+    pack = corrected(parsed, f"rag_tables[0].rows[0].{field}", value)
+    assert pack.rag_tables[0].rows[0].cells["Actual"] == "88"
+    assert pack.sections[0].tables[0].rows == (("Boats sold", "38", "38"), ("Berths let", "40", "88"))
