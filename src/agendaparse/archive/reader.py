@@ -37,6 +37,7 @@ from agendaparse.archive.query.timeline import (
     warn_of_no_timeline,
 )
 from agendaparse.archive.query.unknown_names import how_to_name_pack, warn_of_unknown_body
+from agendaparse.archive.storage.corrections import stored_corrections
 from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run
@@ -495,7 +496,11 @@ class Archive(Result):
             papers = [paper for paper in cited.documents if paper.kind != "minutes"] or cited.documents
             return review([self.source(pack) for pack in dict.fromkeys(paper.citation.pack for paper in papers)])
         sha256, page, lines = (cited, None, None) if isinstance(cited, str) else (cited.pack, cited.page, cited.lines)
-        return review(self.source(sha256), pack=self.pack(sha256), page=page, lines=lines)
+        pack = self.pack(sha256)
+        if pack.corrections and (saved := stored_corrections(self.store, sha256)):
+            # The page's next file replaces these corrections, so it must have them as its own changes.
+            return review(self.source(sha256), corrections={sha256: saved}, page=page, lines=lines)
+        return review(self.source(sha256), pack=pack, page=page, lines=lines)
 
     @checks_types()
     def source(self, sha256: str) -> SourceFile:

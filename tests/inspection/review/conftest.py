@@ -22,5 +22,13 @@ def browser(request, downloads):
 
 @pytest.fixture
 def user(browser, downloads, tmp_path):
-    yield Reviewer(browser, downloads, tmp_path)
-    browser.execute_script("window.storage?.()?.clear()")  # or the next test is told of the files that this one saved
+    return Reviewer(browser, downloads, tmp_path)
+
+
+@pytest.fixture(autouse=True)
+def forgetting_saves(request):
+    """Empty the browser's storage after a test, or the next would go on from what this one saved."""
+    browser = request.getfixturevalue("browser") if "browser" in request.fixturenames else None
+    yield
+    if browser:
+        browser.execute_script("window.storage?.()?.clear()")

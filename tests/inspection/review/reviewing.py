@@ -62,6 +62,14 @@ class Reviewer:
         self.paper = paper
         page = agendaparse.review(paper, **options).save(self.folder / "review.html")
         self.browser.get(page.as_uri())
+        self._start(correcting=correcting)
+
+    def reload(self):
+        self.browser.refresh()
+        self._start(correcting=True)
+
+    def _start(self, *, correcting):
+        wait_for(lambda: self.find_all("body[aria-busy=false]"))
         if correcting:
             self.find("#edit").click()
 
@@ -73,7 +81,7 @@ class Reviewer:
 
     def fact(self, path):
         script = """const fact = reveal(parsePath(arguments[0]));
-            (fact.querySelector("summary") ?? fact).scrollIntoView({ block: "center" });
+            (fact.querySelector("summary") ?? fact).scrollIntoView({ block: "center", inline: "center" });
             return fact;"""
         return self.browser.execute_script(script, path)
 
@@ -81,7 +89,10 @@ class Reviewer:
         return self.fact(path).find_element("css selector", "summary")
 
     def control(self, path):
-        return self.fact(path).find_element("css selector", "input, textarea, select, [contenteditable]")
+        fact = self.fact(path)
+        if fact.tag_name in ("td", "th"):
+            return fact
+        return fact.find_element("css selector", "input, textarea, select, [contenteditable]")
 
     def problem(self, path):
         return self.fact(path).find_element("css selector", ".problem").text
@@ -106,9 +117,10 @@ class Reviewer:
 
     def paste(self, path, text):
         """Replace a field's value in one step, which is much quicker than a key at a time."""
-        script = """const control = reveal(parsePath(arguments[0])).querySelector("input, textarea, select");
+        script = """const fact = reveal(parsePath(arguments[0]));
+            const control = fact.querySelector("input, textarea, select") ?? fact;
             control.focus();
-            control.value = arguments[1];
+            control[control.isContentEditable ? "textContent" : "value"] = arguments[1];
             control.dispatchEvent(new Event("input", { bubbles: true }));"""
         self.browser.execute_script(script, path, text)
 
@@ -149,8 +161,12 @@ class Reviewer:
         actions.pointer_action.move_to_location(*self.browser.execute_script(script, words)).click()
         actions.perform()
 
-    def is_new(self, path):
-        return self.browser.execute_script("return !originalValue(parsePath(arguments[0]))", path)
+    @property
+    def listed(self):
+        """The place and description of each row in the list of changes."""
+        script = """return [...document.querySelectorAll("#changes li > button:first-child")]
+            .map((link) => [...link.children].map((part) => part.textContent));"""
+        return [tuple(row) for row in self.browser.execute_script(script)]
 
     def button(self, path, caption):
         """A button of a list or record."""

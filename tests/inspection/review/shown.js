@@ -2,6 +2,7 @@
 // A record is { name: text or record or list }. Its `open` names the fields that the page leaves to the parser.
 
 function read(element) {
+  if (element.matches(".grid")) return [...element.querySelectorAll("td, th")].map((cell) => cell.textContent).join("|");
   if (element.matches(".field")) return element.querySelector(".value").textContent;
   if (element.matches(".change-strike, .goes")) return null;
   element.fill();

@@ -44,8 +44,8 @@ RIGHT_ENTRIES = [
     (f"{MOTION}.proposer", "", None),
     (f"{MOTION}.vote.ayes.people[0].name", "Ashe", "Ashe"),
     (f"{DECISION}.text", "That the pier be re\u2011let.", "That the pier be re\u2011let."),
-    (f"{TABLE}.rows", "Tar", [["Tar", "90"]]),
-    (f"{TABLE}.colours", "Amber", [["amber", "red"]]),
+    (f"{TABLE}.rows[0][0]", "Tar", "Tar"),
+    (f"{TABLE}.colours[0][0]", "Amber", "amber"),
     (f"{ROW}.cells", "", {"Note": ""}),
     (f"{ROW}.ratings", "", {"Time": "green"}),
     ("rag_tables[0].summary", "2", {"red": 2, "green": 0}),
@@ -278,7 +278,8 @@ def test_the_corrections_of_another_paper_are_an_error(tmp_path):
     file.write_text(json.dumps({"sha256": "1" * 64, "changes": []}))
     with pytest.raises(UsageError, match="corrections for another paper"):
         agendaparse.review(PACK, corrections=file)
-    assert agendaparse.review(PACK, corrections=file.parent) == agendaparse.review(PACK)
+    with pytest.warns(agendaparse.AgendaParseWarning, match="only corrections for other papers"):
+        assert agendaparse.review(PACK, corrections=file.parent) == agendaparse.review(PACK)
     (tmp_path / "minutes.md").write_bytes(joining.markdown(MINUTES))
     ran = run("review", str(tmp_path / "minutes.md"), "--corrections", str(file), "-o", str(tmp_path / "page.html"))
     assert (ran.exit_code, (tmp_path / "page.html").exists()) == (2, False)

@@ -1,4 +1,4 @@
-"""After any sequence of changes, `parse` gives the records that the page showed, and the page reopens as it was."""
+"""After any changes, saves and reloads, `parse` gives what the page showed, and the page reopens as it was."""
 
 import random
 from pathlib import Path
@@ -11,9 +11,15 @@ from tests.split import joining
 pytestmark = pytest.mark.extended
 
 STEPS = 20
+RELOADS = 2
 READ_RECORDS = Path(__file__).with_name("shown.js").read_text("utf8")
 KEPT_PATHS = """const isKept = (path) => !path.some((_, end) => actionAt(path.slice(0, end + 1)) === "strike");
     return records().map(({ path }) => path).filter(isKept).map(formatPath);"""
+STRUCK_PATHS = """const paths = records().map(({ path }) => path);
+    return paths.filter((path) => actionAt(path) === "strike").map(formatPath);"""
+KEPT_CELLS = """const tables = keptPaths(["minutes", 0, "items"]).flatMap((item) => keptPaths([...item, "tables"]));
+    const cells = tables.flatMap((table) => ["columns", "rows"].flatMap((name) => cellPaths([...table, name])));
+    return cells.map(formatPath);"""
 HEADINGS = """const all = [...document.querySelectorAll("#groups summary")];
     return Object.fromEntries(all.map((one) => [one.parentElement.dataset.path, one.textContent]));"""
 LISTED = "return [...document.querySelectorAll('#changes li')].map((row) => row.textContent).sort()"
@@ -57,6 +63,11 @@ ENTRIES = {
 LISTS = {"minutes": ["attendance", "items"], "items": ["motions", "resolutions", "actions"], "resolutions": ["clauses"]}
 
 
+def html_with_table(lines):
+    table = b"<table><tr><th>Berth<th>Fee<tr><td>North quay<td>412<tr><td>South quay<td>365</table>"
+    return html(lines).replace(b"<h2>4.", table + b"<h2>4.")
+
+
 def list_of(path):
     return path.rpartition("[")[0].rpartition(".")[2] if path.endswith("]") else None
 
@@ -64,6 +75,7 @@ def list_of(path):
 class RandomReviewer:
     def __init__(self, user, seed):
         self.user, self.random = user, random.Random(seed)
+        self.saves = 0
 
     def choose(self, lists):
         """A record of one of some lists. Each list is as likely, however long."""
@@ -91,9 +103,8 @@ class RandomReviewer:
     def delete(self):
         path = self.choose(ENTRIES.keys() - {"minutes"})
         before = self.struck()
-        is_new = self.user.is_new(path)
-        self.click(self.user.button(path, "Undo" if is_new else "Delete"))
-        assert self.struck() - before == (set() if is_new else {path})
+        self.click(self.user.button(path, "Delete"))
+        assert self.struck() - before == {path}
 
     def delete_by_key(self):
         """Select a record, move on, and press Delete. Only a record in focus may go."""
@@ -108,7 +119,29 @@ class RandomReviewer:
         assert self.struck() - before <= {path}
 
     def struck(self):
-        return {change.removeprefix("strike ") for change in self.user.changes if change.startswith("strike ")}
+        return set(self.user.browser.execute_script(STRUCK_PATHS))
+
+    def restore(self):
+        struck = self.struck()
+        outermost = [path for path in sorted(struck) if not any(path.startswith(f"{other}.") for other in struck)]
+        if outermost:
+            self.click(self.user.button(self.random.choice(outermost), "Restore"))
+
+    def edit_cell(self):
+        if cells := self.user.browser.execute_script(KEPT_CELLS):
+            self.user.paste(self.random.choice(cells), self.random.choice(["472", "365", "", "East quay"]))
+
+    def save(self):
+        self.saves += 1
+        self.user.paste("minutes[0].venue", f"Room {self.saves}")  # so that there is something to save
+        return self.user.save()
+
+    def save_and_reload(self):
+        self.save()
+        listed = self.user.browser.execute_script(LISTED)
+        self.edit()  # which is not saved
+        self.user.reload()
+        assert self.user.browser.execute_script(LISTED) == listed
 
     def click(self, button):
         if self.random.random() < 0.5:
@@ -117,16 +150,22 @@ class RandomReviewer:
             button.click()
 
     def undo(self):
-        if self.user.find("#status").is_displayed():
+        if self.user.find_all("#changes .act"):
             self.user.find("#status").click()
             self.click(self.random.choice(self.user.find_all("#changes .act")))
             self.user.browser.execute_script("document.getElementById('changes').hidePopover()")
 
     def work(self):
-        steps = [self.edit, self.add, self.delete, self.delete_by_key, self.undo]
-        for step in self.random.choices(steps, [5, 4, 2, 2, 1], k=STEPS):
+        weights = {
+            self.edit: 5, self.edit_cell: 2, self.add: 4, self.delete: 2, self.delete_by_key: 2, self.restore: 1,
+            self.undo: 2,
+        }  # fmt: skip
+        steps = self.random.choices(list(weights), list(weights.values()), k=STEPS)
+        for _ in range(RELOADS):
+            steps.insert(self.random.randrange(STEPS), self.save_and_reload)
+        for step in steps:
             step()
-        self.user.paste("minutes[0].venue", "The Quay")  # so that there is something to save
+        return self.save()
 
 
 def differences(shown, parsed):
@@ -146,13 +185,12 @@ def differences(shown, parsed):
 
 
 @pytest.mark.parametrize("seed", range(2))
-@pytest.mark.parametrize("write", [joining.pdf, joining.word, html])
+@pytest.mark.parametrize("write", [joining.pdf, joining.word, html_with_table])
 def test_the_result_and_the_reopened_page_are_what_was_shown(user, write, seed):
     run = user.browser.execute_script
     paper = write(PAPER)
     user.open(paper)
-    RandomReviewer(user, f"{write.__name__} {seed}").work()
-    file = user.save()
+    file = RandomReviewer(user, f"{write.__name__} {seed}").work()
     listed, headings = run(LISTED), run(HEADINGS)
     user.find("#edit").click()  # which draws the facts afresh
     shown = run(READ_RECORDS)
@@ -160,6 +198,7 @@ def test_the_result_and_the_reopened_page_are_what_was_shown(user, write, seed):
         path: (headings[path], text) for path, text in run(HEADINGS).items() if headings.get(path, text) != text
     } == {}
     result = user.corrected(file)
+    assert user.corrected(user.folder) == result  # the folder has every save
 
     user.open(paper, corrections=file, correcting=False)
     assert run(LISTED) == listed

@@ -424,8 +424,8 @@ def test_records_inside_an_added_record_are_saved_with_it(browser: Any, tmp_path
     press(browser, "minutes[0].items", "Add")
     for _ in range(2):
         press(browser, f"{added}.motions", "Add")
-    press(browser, f"{added}.motions[0]", "Undo")
+    press(browser, f"{added}.motions[0]", "Delete")
     press(browser, f"{added}.motions[1]", "Add vote")
-    press(browser, f"{added}.motions[1].vote", "Undo")
+    press(browser, f"{added}.motions[1].vote", "Delete vote")
     pack = agendaparse.parse(VOTED, corrections=saved_from(browser, tmp_path))
     assert [motion.vote for motion in pack.minutes[0].items[2].motions] == [None]

@@ -2,11 +2,12 @@
 
 import pytest
 
+import agendaparse
 from agendaparse import models as m
 from tests.corrections.changes import codes
 from tests.corrections.decided_item import ITEM, pack
 from tests.corrections.wordings import CLAUSES, TEXT
-from tests.inspection.review.reviewing import COUNT, DELETE, MOTION, PACK, TAB, html
+from tests.inspection.review.reviewing import COUNT, DELETE, ESCAPE, MOTION, PACK, TAB, html
 from tests.split import joining
 
 pytestmark = pytest.mark.extended
@@ -85,24 +86,24 @@ def test_a_key_that_is_held_down_undoes_one_change(user):
     assert user.changes == [f"correct {COUNT}"]
 
 
-def test_a_reloaded_page_says_that_it_lacks_what_was_saved(user, tmp_path):
+def test_an_added_minute_is_deleted_and_restored_with_its_decision(user):
+    minute = "minutes[0].items[1]"
     user.open()
-    user.paste("meeting.venue", "The Quay")
-    folder = tmp_path / "saved"
-    folder.mkdir()
-    user.save().move(folder / "first.json")
-    assert not user.find("#earlier").is_displayed()
-
-    user.browser.refresh()
-    assert "are not on this page" in user.find("#earlier").text
-    user.find("#edit").click()
-    user.paste("meeting.committee", "Pier Committee")
-    user.save().move(folder / "second.json")
-    meeting = user.corrected(folder).meeting  # as the message advises
-    assert (meeting.venue, meeting.committee) == ("The Quay", "Pier Committee")
-
-    user.open(PACK, corrections=folder)
-    assert not user.find("#earlier").is_displayed()
+    user.press("minutes[0].items", "Add")
+    user.paste(f"{minute}.title", "Kiosk")
+    user.press(f"{minute}.resolutions", "Add")
+    user.keys("to let it")
+    user.browser.execute_script("arguments[0].focus()", user.heading(minute))
+    user.keys(DELETE + DELETE)
+    headline = user.heading(minute).find_element("css selector", ".headline")
+    assert (headline.value_of_css_property("text-decoration-line"), user.changes) == ("line-through", [])
+    user.press(minute, "Restore")
+    user.find("#status").click()
+    user.find("#changes .act").click()  # Undo only deletes it too
+    user.keys(ESCAPE)
+    user.press(minute, "Restore")
+    added = user.corrected().minutes[0].items[1]
+    assert (added.title, [decision.text for decision in added.resolutions]) == ("Kiosk", ["to let it"])
 
 
 def add_clause(user, decision, label, text):
@@ -133,8 +134,36 @@ def test_an_added_clause_is_in_the_text_once(user, text, clauses, label, expecte
     added = add_clause(user, DECISION, label, "dues fall.")
     assert user.control(f"{DECISION}.text").get_property("value") == expected
     assert wording(user.corrected()) == (expected, [*(clause["text"] for clause in clauses), "dues fall."])
-    user.press(added, "Undo")
+    user.press(added, "Delete")
     assert user.changes == []
+
+
+@pytest.mark.parametrize("write", [joining.pdf, joining.word])
+def test_a_deleted_clause_that_is_added_again_is_in_its_place_once(user, write):
+    printed = ["(i) the pier be let;", "(ii) the dues be waived; and", "(iii) the fees rise."]
+    paper = write([*MINUTES[:-1], "RESOLVED that:", *printed])
+    user.open(paper)
+    user.press(f"{DECISION}.clauses[1]", "Delete")
+    user.click_text("the dues")
+    user.press(f"{DECISION}.clauses", "Add")
+    user.enter(f"{DECISION}.clauses[3].label", "(ii)")
+    result = user.corrected()
+    assert wording(result) == wording(agendaparse.parse(paper))
+    assert [clause.label for clause in result.minutes[0].items[1].resolutions[0].clauses] == ["i", "ii", "iii"]
+
+
+@pytest.mark.parametrize("labels", [("a", "b", "c"), ("iv", "v", "ix"), ("9", "10", "11")])
+def test_a_missed_clause_goes_where_its_label_belongs(user, labels):
+    first, missed, last = labels
+    clauses = [{"label": first, "text": "the pier be let;"}, {"label": last, "text": "the fees rise."}]
+    user.open(pack(m.Resolution(text=f"that: ({first}) the pier be let; ({last}) the fees rise.", clauses=clauses)))
+    user.press(f"{DECISION}.clauses", "Add")
+    user.paste(f"{DECISION}.clauses[2].text", "dues fall;")
+    user.paste(f"{DECISION}.clauses[2].label", missed)
+    assert wording(user.corrected()) == (
+        f"that: ({first}) the pier be let; ({missed}) dues fall; ({last}) the fees rise.",
+        ["the pier be let;", "dues fall;", "the fees rise."],
+    )
 
 
 def test_a_clause_is_added_to_an_added_decision(user):

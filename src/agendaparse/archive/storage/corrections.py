@@ -40,6 +40,11 @@ def update_corrections(
     return {pack: changed.get(pack) or _read(store, pack) for pack in papers_with_corrections(store)}
 
 
+def stored_corrections(store: Store, pack: str) -> Corrections | None:
+    """Return the corrections that an archive keeps for a paper, if any."""
+    return _read(store, pack) if store.exists(corrections_name(pack)) else None
+
+
 def corrections_name(pack: str) -> str:
     """Name of the stored corrections of a paper."""
     return f"{_FOLDER}/{pack}.json"

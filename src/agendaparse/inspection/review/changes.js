@@ -2,6 +2,7 @@
 // Indices stay stable while the page is open: a deleted record stays in its list, and an added one goes at the end.
 
 const CHANGES = new Map(); // formatted path → { action, path }
+const WITHDRAWN = new Set(); // the formatted paths of added records that are deleted, and so are not saved
 let original = null; // a copy of the pack as parsed, made at the first change
 
 function originalValue(path) {
@@ -15,12 +16,13 @@ function setValue(path, value) {
 }
 
 function actionAt(path) {
-  return CHANGES.get(formatPath(path))?.action;
+  const key = formatPath(path);
+  return WITHDRAWN.has(key) ? "strike" : CHANGES.get(key)?.action;
 }
 
 // Whether a field is part of a new record, and so is saved with that record.
 function isInsideAddition(path) {
-  return path.some((_, end) => ["add", "correct"].includes(actionAt(path.slice(0, end))));
+  return path.some((_, end) => ["add", "correct"].includes(CHANGES.get(formatPath(path.slice(0, end)))?.action));
 }
 
 function correct(path, value) {
@@ -31,7 +33,8 @@ function correct(path, value) {
 }
 
 function strike(path) {
-  CHANGES.set(formatPath(path), { action: "strike", path });
+  if (originalValue(path)) CHANGES.set(formatPath(path), { action: "strike", path });
+  else WITHDRAWN.add(formatPath(path));
 }
 
 function addRecord(path, record) {
@@ -39,21 +42,38 @@ function addRecord(path, record) {
   CHANGES.set(formatPath(path), { action: "add", path });
 }
 
-// Takes a change back. A restored record keeps the changes inside it, and an added one leaves a gap in its list.
+// Takes a change back. A restored record keeps the changes inside it, and an added one is only deleted.
 function undo(path) {
+  if (WITHDRAWN.delete(formatPath(path))) return;
+  if (fieldOfCell(path)) return correctCell(path, originalValue(path));
+  const isAdded = actionAt(path) === "add" || (!originalValue(path) && isShownAsRecord(shapeAt(path)));
+  if (isAdded && canDelete(path)) return strike(path);
   if (actionAt(path) !== "strike") setValue(path, structuredClone(originalValue(path) ?? null));
   CHANGES.delete(formatPath(path));
   for (const [key, change] of CHANGES) if (valueAt(change.path) === undefined) CHANGES.delete(key);
 }
 
+function undoAll() {
+  if (original) DATA.pack = structuredClone(original);
+  CHANGES.clear();
+  WITHDRAWN.clear();
+  RECORDS.length = 0;
+}
+
 // The changes, without those inside a record that is itself added or deleted.
 function savedChanges() {
-  return [...CHANGES.values()].filter(({ path }) => !path.some((_, end) => actionAt(path.slice(0, end))));
+  const isInsideChange = (path) => path.some((_, end) => actionAt(path.slice(0, end)));
+  return [...CHANGES.values()].filter(({ path }) => !WITHDRAWN.has(formatPath(path)) && !isInsideChange(path));
 }
 
 // The records of a list, without deleted ones.
 function keptRecords(path) {
-  return valueAt(path).filter((record, at) => record && actionAt([...path, at]) !== "strike");
+  return valueAt(path).filter((_, at) => actionAt([...path, at]) !== "strike");
+}
+
+// The records of a list that come before an index in the saved file: the parsed ones, and the added ones that are kept.
+function savedBefore(list, index) {
+  return valueAt(list).filter((_, at) => at < index && !WITHDRAWN.has(formatPath([...list, at])));
 }
 
 // A record with the defaults of the schema. Its required texts are still to be filled in.

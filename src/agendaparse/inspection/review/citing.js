@@ -26,7 +26,8 @@ function startFromClick(path, record) {
   CLICKS.set(formatPath(path), lastClick.source);
   const { block } = lastClick.source;
   const textField = ["text", "title", "interest"].find((name) => record[name] === "" || record[name] === null);
-  if (textField) record[textField] = block;
+  if (isClause(path)) Object.assign(record, labelledClause(block));
+  else if (textField) record[textField] = block;
   else if (record.person && block.split(" ").length <= MAX_NAME_WORDS) Object.assign(record.person, typedName(block));
 }
 

@@ -18,6 +18,7 @@ function changeWithText(path, change) {
   const isFollowing = originalValue(record) && valueAt(text) === textOfAllClauses(record);
   const typed = withoutAddedClauses(record, valueAt(text));
   change();
+  renewCitations(); // which give an added clause its place
   correct(text, isFollowing ? textOfAllClauses(record) : withAddedClauses(record, typed));
   showConsequence(text);
 }
@@ -31,26 +32,47 @@ function textOfAllClauses(path) {
   return whole === shown ? kept : whole;
 }
 
-// The clauses that the user added, once they have a label and words.
-function addedClauses(path) {
-  const clauses = valueAt([...path, "clauses"]);
-  return clauses.filter((clause, at) => clause?.label && clause.text && !originalValue([...path, "clauses", at]));
+// The clauses that are not deleted, in printed order, as { label, text, isAdded }. An added one needs a label and words.
+function clausesInOrder(path) {
+  const paths = clauseOrder([...path, "clauses"]).map((at) => [...path, "clauses", at]);
+  const kept = paths.filter((own) => actionAt(own) !== "strike");
+  return kept.map((own) => ({ ...valueAt(own), isAdded: !originalValue(own) })).filter(({ label, text }) => label && text);
 }
 
-// A text that ends with the added clauses, except those that it has already.
+function addedClauses(path) {
+  return clausesInOrder(path).filter(({ isAdded }) => isAdded);
+}
+
+// A text with each added clause that it lacks, before the clause that comes next or else at the end.
 function withAddedClauses(path, text) {
-  const missing = addedClauses(path).filter((clause) => !text.includes(clause.text));
-  return [text, ...missing.map((clause) => printedClause(path, clause))].join(" ").trimStart();
+  let whole = text;
+  let next = text.length; // where the clause after this one starts, with its label
+  for (const clause of clausesInOrder(path).reverse()) {
+    const isMissing = clause.isAdded && !text.includes(clause.text);
+    const at = whole.slice(0, next).lastIndexOf(clause.text);
+    if (isMissing) {
+      const before = whole.slice(0, next).trimEnd();
+      whole = [before, printedClause(path, clause), whole.slice(next).trimStart()].filter(Boolean).join(" ");
+      next = before.length;
+    } else if (at >= 0) next = startWithLabel(whole, at, clause.label);
+  }
+  return whole;
+}
+
+function startWithLabel(text, position, label) {
+  const start = wordBefore(text, position);
+  return text.slice(start, position).includes(label) ? start : position;
 }
 
 function withoutAddedClauses(path, text) {
-  const endings = addedClauses(path).map((clause) => printedClause(path, clause));
-  return endings.reduceRight((rest, ending) => (rest.endsWith(ending) ? rest.slice(0, -ending.length).trimEnd() : rest), text);
+  const printed = addedClauses(path).map((clause) => printedClause(path, clause));
+  const missing = printed.filter((words) => !originalValue(path)?.text.includes(words));
+  return missing.reduce((rest, words) => `${rest} `.replace(`${words} `, "").trimEnd(), text);
 }
 
 // A clause after its label, which is punctuated like that of the last parsed clause: "c." after "b.".
 function printedClause(path, { label, text }) {
-  if (!/^[\p{L}\p{N}].*(?<![.)])$/u.test(label)) return `${label} ${text}`; // a bullet, or typed with its punctuation
+  if (!/^[\p{L}\p{N}].*(?<![.)])$/u.test(label)) return `${label} ${text}`; // a bullet
   const earlier = originalValue(path);
   const span = earlier && spansOf(earlier).at(-1);
   const printed = span ? earlier.text.slice(wordBefore(earlier.text, span.start), span.start).trim() : "";
@@ -62,7 +84,9 @@ function printedClause(path, { label, text }) {
 function textOfKeptClauses(path) {
   const earlier = originalValue(path);
   const spans = spansOf(earlier);
-  const kept = [...spans.keys()].filter((at) => actionAt([...path, "clauses", at]) !== "strike");
+  const isAddedAgain = ({ label, text }) => addedClauses(path).some((added) => added.label === label && added.text === text);
+  const isKept = (own) => actionAt(own) !== "strike" || isAddedAgain(valueAt(own));
+  const kept = [...spans.keys()].filter((at) => isKept([...path, "clauses", at]));
   if (!kept.length || kept.length === spans.length) return earlier.text;
   const opening = earlier.text.slice(0, wordBefore(earlier.text, spans[0].start));
   const parts = kept.map((at) => {

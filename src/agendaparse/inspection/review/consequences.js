@@ -35,7 +35,7 @@ function leaveOpen(path, note) {
 // The paths of the records of a list that the result will have.
 function keptPaths(list) {
   const paths = valueAt(list).map((_, at) => [...list, at]);
-  return paths.filter((own) => valueAt(own) && actionAt(own) !== "strike" && !CONSEQUENCES.get(formatPath(own))?.isGone);
+  return paths.filter((own) => actionAt(own) !== "strike" && !CONSEQUENCES.get(formatPath(own))?.isGone);
 }
 
 // Whether the user added a record, or corrected one of its own fields.
@@ -59,11 +59,12 @@ function findConsequences() {
     decisions.forEach(followMotion);
     openDeferral(minute);
   }
+  for (const { action, path } of savedChanges()) if (action === "correct") openRunningText(path);
 }
 
 // The paths of the minutes or recommendations that are new, or have a change in them.
 function changedRecords(papers, name) {
-  const changed = new Set([...CHANGES.values()].map(({ path }) => formatPath(path.slice(0, 4))));
+  const changed = new Set(savedChanges().map(({ path }) => formatPath(path.slice(0, 4))));
   const paths = keptPaths([papers]).flatMap((paper) => keptPaths([...paper, name]));
   return paths.filter((path) => changed.has(formatPath(path)) || !originalValue(path));
 }
@@ -140,6 +141,34 @@ function followMotion(decision) {
     followWording(decision);
   }
   if (CONSEQUENCES.get(formatPath([...motion, "text"]))?.isOpen) leaveOpen([...decision, "text"], "Follows its motion.");
+}
+
+// The paragraphs that a corrected fact was read from get its words, by the rules of `corrections/full_text/`.
+function openRunningText(path) {
+  if (shapeAt(path).enum) return;
+  const read = isTableField(path) ? changedCells(path).map(rowAsRead) : [originalValue(path)];
+  const texts = read.map((value) => value?.name ?? value).filter((text) => typeof text === "string" && comparable(text));
+  const isCopy = (paragraph) => texts.some((text) => textsOverlap(comparable(originalValue(paragraph)), comparable(text)));
+  for (const paragraph of runningTextAround(path).filter((own) => !actionAt(own) && isCopy(own))) {
+    leaveOpen(paragraph, "Parsing mends here the words that you corrected, if they were misread.");
+  }
+}
+
+function rowAsRead(cell) {
+  return originalValue(cell.slice(0, -1)).join?.(" ");
+}
+
+// The paths of the texts of the parsed paragraphs in a fact's minute or report.
+function runningTextAround(path) {
+  const parsedIn = (list) => keptPaths(list).filter((own) => originalValue(own));
+  let paragraphs = [];
+  if (path[0] === "minutes" && path[2] === "items") paragraphs = parsedIn([...path.slice(0, 4), "paragraphs"]);
+  else if (path[0] === "reports") {
+    const report = path.slice(0, 2);
+    const inParts = parsedIn([...report, "content"]).flatMap((part) => parsedIn([...part, "paragraphs"]));
+    paragraphs = [...inParts, ...parsedIn([...report, "implications"])];
+  }
+  return paragraphs.map((paragraph) => [...paragraph, "text"]);
 }
 
 function openDeferral(minute) {

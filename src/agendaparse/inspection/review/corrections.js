@@ -13,12 +13,17 @@ function canDelete(path) {
   return path.length > 1 && Boolean(shapeAt(path.slice(0, -1)).fields[path.at(-1)].anyOf);
 }
 
+// A table is made of printed cells, so a missed one cannot be entered.
+function canAdd(list) {
+  return canEdit(list) && !isTable([...list, 0]);
+}
+
 // Adds a record to a list. It starts from the text that was clicked, if any.
 function add(path) {
   const made = [...path, valueAt(path).length];
   const record = emptyRecord(shapeAt(made));
   startFromClick(made, record);
-  addRecord(made, record);
+  changeWithText(made, () => addRecord(made, record));
   forgetClick();
   return made;
 }
@@ -32,7 +37,9 @@ function actionButton(caption, act) {
 function addButton(path) {
   const button = actionButton("Add", () => {
     const made = add(path);
-    button.before(recordView(made));
+    const order = displayOrder(path);
+    const next = order[order.indexOf(made.at(-1)) + 1];
+    (next === undefined ? button : elementAt([...path, next])).before(recordView(made));
     openNewRecord(made);
   });
   return button;
@@ -61,11 +68,10 @@ function openNewRecord(path) {
   if (first === filled) first.select();
 }
 
-// A button that deletes or restores a parsed record, or takes back a new one.
+// A button that deletes or restores a record.
 function strikeButton(path) {
   const name = typeof path.at(-1) === "string" ? ` ${spaced(path.at(-1))}` : "";
   const caption = () => (actionAt(path) === "strike" ? "Restore" : "Delete") + name;
-  if (!originalValue(path)) return actionButton("Undo", () => removeNewRecord(path));
   const button = actionButton(caption(), () => {
     changeWithText(path, () => (actionAt(path) === "strike" ? undo(path) : strike(path)));
     button.textContent = caption();
@@ -73,16 +79,6 @@ function strikeButton(path) {
     button.scrollIntoView({ block: "nearest" });
   });
   return button;
-}
-
-function removeNewRecord(path) {
-  changeWithText(path, () => undo(path));
-  const element = elementAt(path);
-  const isInList = typeof path.at(-1) === "number";
-  const button = isInList ? element.parentElement.lastChild : createButton(path, shapeAt(path));
-  element.replaceWith(...(isInList ? [] : [button]));
-  showEdit(path);
-  button.focus();
 }
 
 function setEditing(isOn) {

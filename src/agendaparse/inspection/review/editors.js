@@ -6,10 +6,11 @@ function editorFor(path, node) {
   const kind = shape(node);
   if (kind.name === "Person") return personEditor(path, kind);
   if (path.at(-1) === "name" && shapeAt(path.slice(0, -1)).name === "Person") return voterEditor(path);
+  if (path.at(-1) === "label" && isClause(path.slice(0, -1))) return labelEditor(value);
   if (kind.name === "PageRange") return pagesEditor(value);
   if (kind.kind === "value") return valueEditor(value, node);
   if (kind.kind === "list" && shape(kind.of).type === "string") return linesEditor(path);
-  return isEmpty(value) ? null : gridEditor(path, kind);
+  return isEmpty(value) ? null : mapEditor(path, kind);
 }
 
 function valueEditor(value, node) {
@@ -88,6 +89,11 @@ function voterEditor(path) {
   return { control, read: () => typedName(control.value).name, correctOthers };
 }
 
+function labelEditor(label) {
+  const control = textArea(label);
+  return { control, read: () => bareLabel(control.value) };
+}
+
 function pagesEditor(range) {
   const control = textArea(range && `${range.first}-${range.last}`);
   const read = () => {
@@ -104,15 +110,12 @@ function linesEditor(path) {
   return { control, read: () => control.value.split(separator).flatMap((line) => line.trim() || []) };
 }
 
-// A table or map with editable cells. An emptied rating is removed, and colours are named in lower case.
-function gridEditor(path, kind) {
-  const isMap = kind.kind === "map";
-  const table = grid(isMap ? Object.entries(valueAt(path)) : valueAt(path));
-  for (const cell of table.querySelectorAll(isMap ? "td + td" : "td")) cell.contentEditable = "plaintext-only";
-  const cellValue = (text) => typedValue(path.at(-1) === "colours" ? text.toLowerCase() : text, shape(kind.of).of);
+// A map with editable values. An emptied rating is removed.
+function mapEditor(path, kind) {
+  const table = grid(Object.entries(valueAt(path)));
+  for (const cell of table.querySelectorAll("td + td")) cell.contentEditable = "plaintext-only";
   const read = () => {
     const rows = [...table.rows].map((row) => [...row.cells].map((cell) => cell.textContent));
-    if (!isMap) return rows.map((row) => row.map(cellValue));
     const entries = rows.map(([name, text]) => [name, typedValue(text, kind.of)]);
     return Object.fromEntries(entries.filter(([, value]) => value || !shape(kind.of).enum));
   };
@@ -133,7 +136,6 @@ function editedField(path, node, editor) {
   followTyping(field, path, node, editor);
   if (actionAt(path) || isInsideAddition(path)) showProblem(field, problemIn(valueAt(path), node, path));
   showChange(field, path);
-  showColours(field, path);
   return field;
 }
 

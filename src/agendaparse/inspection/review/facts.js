@@ -78,6 +78,7 @@ const HEADLINES = {
     one.quality?.needs_review && "needs review",
     one.model?.parts.length && `model chose ${one.model.parts.join(", ")}`,
   ],
+  Table: (one) => [one.title || one.columns.filter(Boolean).join(", ") || "(no title)"],
   SectionBlock: (one) => [one.table.title || "(no title)"],
   Quality: (one) => [one.needs_review ? "needs review" : "no warnings", one.reasons.join(", ")],
   RagRow: (one) => [
@@ -237,9 +238,12 @@ function fieldViews(path) {
   const editing = canEdit(path);
   const isWorthShowing = (name, node) => isStated(record[name], node) && !isRedundant(record, name);
   const isChanged = (name) => actionAt([...path, name]) || newDecisions([...path, name]).length;
-  const fields = Object.entries(shapeAt(path).fields).filter(
-    ([name, node]) => name !== "where" && (editing || isChanged(name) || isWorthShowing(name, node)),
-  );
+  const isShown = (name, node) => {
+    if (name === "colours") return editing && record.colours.length > 0;
+    if (isTableField([...path, name])) return name === "rows"; // which shows the headings and colours too
+    return name !== "where" && (editing || isChanged(name) || isWorthShowing(name, node));
+  };
+  const fields = Object.entries(shapeAt(path).fields).filter(([name, node]) => isShown(name, node));
   const views = fields.map(([name, node]) => [rank(name, record[name]), fieldView([...path, name], node)]);
   const shown = views.sort((one, other) => one[0] - other[0]).map(([, view]) => view);
   if (record.code)
@@ -252,9 +256,9 @@ function isStated(value, node) {
   return value === false ? Boolean(node.anyOf) : !isEmpty(value);
 }
 
-// Whether another field shows the same: `rows` shows colours, `where` pages, and a value its `_raw` form.
+// Whether another field shows the same: `where` shows pages, and a value its `_raw` form.
 function isRedundant(record, name) {
-  if (["colours", "row_pages", "row_lines", "page_breaks"].includes(name)) return true;
+  if (["row_pages", "row_lines", "page_breaks"].includes(name)) return true;
   const usual = record[name.replace(/_raw$/, "")];
   return name.endsWith("_raw") && typeof usual === "string" && usual.toLowerCase() === record[name].toLowerCase();
 }
@@ -272,6 +276,7 @@ function fieldView(path, node) {
   const name = path.at(-1);
   const value = shownValue(path);
   const kind = shape(node);
+  if (isTableField(path)) return tableView(path);
   if (value && isShownAsRecord(kind)) return recordView(path);
   if (kind.kind === "list" && shape(kind.of).kind === "record") return listView(path);
   if (canEdit(path)) {
@@ -285,7 +290,6 @@ function fieldView(path, node) {
     make("span", { className: "label" }, label(name)),
     make("span", { className: "value" }, isStated(value, node) ? valueView(value, kind) : ""),
   );
-  showColours(button, path);
   showChange(button, path);
   button.dataset.path = formatPath(path);
   button.addEventListener("click", () => select(path));
@@ -296,9 +300,9 @@ function listView(path) {
   const value = valueAt(path);
   const name = path.at(-1);
   const element = lazyDetails("list", path, () => [
-    ...displayOrder(value).map((at) => recordView([...path, at])),
+    ...displayOrder(path).map((at) => recordView([...path, at])),
     ...(name === "resolutions" ? [newDecisionsView(path)] : []),
-    ...(canEdit(path) ? [addButton(path)] : []),
+    ...(canAdd(path) ? [addButton(path)] : []),
   ]);
   if (!SECONDARY_FIELDS.has(name) && path.length > 1 && (value.length || newDecisions(path).length)) {
     element.fill();
@@ -307,11 +311,13 @@ function listView(path) {
   return element;
 }
 
-// The indices of a list's records, most severe diagnostics first, without additions that were undone.
-function displayOrder(records) {
+// The indices of a list's records: clauses as they are printed, and the most severe diagnostics first.
+function displayOrder(list) {
+  if (list.at(-1) === "clauses") return clauseOrder(list);
+  const records = valueAt(list);
   const severities = ["error", "warning", "info"];
   const rank = (at) => severities.indexOf(records[at].severity);
-  return [...records.keys()].filter((at) => records[at]).sort((one, other) => rank(one) - rank(other));
+  return [...records.keys()].sort((one, other) => rank(one) - rank(other));
 }
 
 function valueView(value, kind) {
@@ -336,18 +342,6 @@ function formatDate(date) {
 
 function grid(rows) {
   return make("table", {}, ...rows.map((row) => make("tr", {}, ...row.map((cell) => make("td", {}, cell)))));
-}
-
-// Fills the cells of a table's rows, or of its colours. The style sheet names the colour of an empty cell.
-function showColours(field, path) {
-  const { colours } = valueAt(path.slice(0, -1));
-  if (!colours) return;
-  field.querySelectorAll("tr").forEach((row, at) => {
-    for (const cell of row.cells) {
-      cell.title = colours[at]?.[cell.cellIndex] || "";
-      cell.style.background = DATA.fills[cell.title] || "";
-    }
-  });
 }
 
 function showGroups() {

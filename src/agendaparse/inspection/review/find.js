@@ -14,7 +14,7 @@ function find(text) {
   if (found.hidden) return;
   forgetClick();
   const whole = wholeWords(text);
-  const matches = [...factMatches(query, whole), ...unclaimedMatches(query)];
+  const matches = [...factMatches(query, whole), ...cellMatches(query), ...unclaimedMatches(query)];
   const best = matches.sort((one, other) => whole.test(other.wording) - whole.test(one.wording)).slice(0, MAX_MATCHES);
   const listed = best.map((match) => listedMatch(match, snippet(match.wording, text, whole)));
   shownMatches = [...pageMatches(text.trim()), ...listed];
@@ -41,6 +41,25 @@ function factMatches(query, whole) {
   });
 }
 
+// The cells of tables, and those of a RAG row or title block that no other field has.
+function cellMatches(query) {
+  const isHit = (wording) => comparable(wording).includes(query);
+  const match = (record, path, wording, name) => {
+    const place = `${breadcrumbs(record)} ${pageLabel(record)} · ${name}`;
+    return { wording, path, place, show: () => showFact(path) };
+  };
+  return records().flatMap(({ path, record, texts }) => {
+    if (isTable(path)) {
+      const cells = textCells(path).filter((cell) => isHit(valueAt(cell)));
+      return cells.map((cell) => match(path, cell, valueAt(cell), cellName(cell)));
+    }
+    const field = ["cells", "header"].find((name) => record[name]);
+    if (!field || texts.some(({ key }) => key.includes(query))) return [];
+    const cells = Object.entries(record[field]).filter(([, wording]) => isHit(wording));
+    return cells.map(([name, wording]) => match(path, [...path, field], wording, name));
+  });
+}
+
 function unclaimedMatches(query) {
   return DATA.pages.flatMap((page) =>
     page.blocks
@@ -49,18 +68,9 @@ function unclaimedMatches(query) {
       .map(([box, wording, , number]) => ({
         wording,
         place: page.number ? `In no field, PDF page ${page.number}` : "In no field",
-        show: () => bringIntoView(markUnclaimed(page, box, number)),
+        show: () => bringIntoView(markBlock(page, box, number)),
       })),
   );
-}
-
-function markUnclaimed(page, box, number) {
-  clearMarks();
-  const element = box
-    ? PAGE_VIEWS.get(page.number).appendChild(boxElement(page, box, "mark"))
-    : TEXT_BLOCKS.get(number).element;
-  element.classList.add("mark");
-  return element;
 }
 
 function pageMatches(text) {

@@ -14,6 +14,7 @@ document.addEventListener("keydown", (event) => {
   else if (key === "Enter" && target.id === "find") stepThroughMatches(event.shiftKey ? -1 : 1);
   else if (step > 0 && target.id === "find") shownMatches[currentMatch ?? 0]?.button.focus();
   else if (step && !event.altKey && target.matches(MOVES_ON)) moveFocus(target.closest(".field") ?? target, step);
+  else if (target.matches(".grid :is(td, th)") && key === "Enter") moveInColumn(target, event.shiftKey ? -1 : 1);
   else if (key === "Enter" && target.matches(".field:not(button)")) focusFact(target);
   else if (key === "Delete" && target.matches(".record > summary")) deleteRecord(target.parentElement);
   else return;

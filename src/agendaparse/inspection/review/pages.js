@@ -91,13 +91,29 @@ function boxElement(page, [x0, top, x1, bottom], kind) {
 // Highlights a fact. A single value is looked up in the blocks, so that not all of its record is highlighted.
 function mark(path, keepScroll) {
   clearMarks();
+  const cell = printedCell(path);
+  const marks = cell ? [markBlock(cell.page, cell.block[0], cell.block[3])] : markRecord(path);
+  if (marks.length && !keepScroll) bringIntoView(marks[0]);
+}
+
+function markRecord(path) {
+  const value = fieldOfCell(path) ? null : valueAt(path); // other cells may have the same text
   const marks = locationsOf(path).flatMap(({ page, bbox }) => {
     const view = PAGE_VIEWS.get(page);
     if (!view || !bbox) return [];
-    return view.appendChild(boxElement(view.page, narrowedBox(view.page, bbox, valueAt(path)), "mark"));
+    return view.appendChild(boxElement(view.page, narrowedBox(view.page, bbox, value), "mark"));
   });
-  marks.push(...markBlocks(path));
-  if (marks.length && !keepScroll) bringIntoView(marks[0]);
+  return [...marks, ...markBlocks(path)];
+}
+
+// Highlights one block alone, by its box or else its number.
+function markBlock(page, box, number) {
+  clearMarks();
+  const element = box
+    ? PAGE_VIEWS.get(page.number).appendChild(boxElement(page, box, "mark"))
+    : TEXT_BLOCKS.get(number).element;
+  element.classList.add("mark");
+  return element;
 }
 
 function bringIntoView(element) {

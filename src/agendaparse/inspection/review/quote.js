@@ -1,7 +1,7 @@
 // Quotes a fact with its meeting, item and page.
 
 function quoteOf(path) {
-  const value = shownValue(path);
+  const value = shownValue(path) ?? "";
   const printed = typeof value === "string" ? value : value.text || value.interest || (!value.cells && value.title);
   const words = isDate(printed)
     ? formatDate(printed)

@@ -23,9 +23,10 @@ function indexed(record, path) {
   return { path, record, texts: ownTexts(record).map((wording) => ({ wording, key: comparable(wording) })) };
 }
 
-// The texts and names of a record, also those in its lists, without nested records.
+// The texts and names of a record, also those in its lists, without nested records or a table's headings.
 function ownTexts(record) {
-  const values = Object.entries(record || {}).flatMap(([name, value]) => (name === "basis" ? [] : value));
+  const skipped = record?.colours ? TABLE_FIELDS : ["basis"];
+  const values = Object.entries(record || {}).flatMap(([name, value]) => (skipped.includes(name) ? [] : value));
   return values.flatMap((value) => (typeof value === "string" ? value : value?.post_nominals ? personName(value) : []));
 }
 
@@ -45,7 +46,7 @@ function select(path, keepScroll = false) {
 function showFact(path, keepScroll = false) {
   const element = reveal(path);
   select(path, keepScroll);
-  (element?.querySelector("summary") ?? element)?.scrollIntoView({ block: "center" });
+  (element?.querySelector("summary") ?? element)?.scrollIntoView({ block: "center", inline: "center" });
   return element;
 }
 
@@ -74,12 +75,14 @@ function onPageClick(pageView, event) {
     const element = showFact(fieldMatching(paths[0], block), true);
     // Delete acts on the record in focus. Shaded text and margins lie inside a record, but do not stand for it.
     if (editing && state === "claimed" && element?.matches(".record")) focusFact(element);
-  } else if (bbox) markUnclaimed(page, bbox);
+  } else if (bbox) markBlock(page, bbox);
   else clearMarks();
 }
 
-// The path of the record's field that matches a block, or else of the record.
+// The path of the record's cell or field that matches a block, or else of the record.
 function fieldMatching(path, block) {
+  const printed = block && isTable(path) && printedCells(path, block[1]).find((one) => one.block === block);
+  if (printed) return printed.cell;
   const query = comparable(block?.[1] || "");
   const fields = Object.entries(valueAt(path)).filter(
     ([, value]) => typeof value === "string" && value.length >= MIN_MATCH_CHARS,
@@ -186,9 +189,8 @@ function showQuality() {
 }
 
 showQuality();
-showEarlierFiles();
 showPages();
-restoreChanges();
+restoreChanges(DATA.changes);
 showGroups();
 showStatus();
 for (const group of [...document.querySelectorAll(".group")].slice(0, 2)) {
@@ -199,3 +201,4 @@ if (innerHeight) showFirstPlace();
 else addEventListener("resize", showFirstPlace, { once: true }); // a notebook's frame may have no size yet
 const linkedPath = parsePath(decodeURIComponent(location.hash));
 if (linkedPath.length && valueAt(linkedPath) !== undefined) goTo(linkedPath);
+resumeLastSave();

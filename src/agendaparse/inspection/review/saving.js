@@ -6,39 +6,45 @@ function isUnsaved() {
   return JSON.stringify(correctionsFile().changes) !== lastSaved;
 }
 
-// A value as it is saved, without the gaps that undone additions leave in its lists.
+// A value as it is saved, without the records in it that are deleted.
 function savedValue(path) {
   const value = valueAt(path);
+  if (actionAt(path) === "strike") return null;
   if (path.at(-1) === "motion_index") return savedMotionIndex(path);
-  if (value === null || typeof value !== "object" || path.at(-1) === "colours") return value;
-  if (Array.isArray(value)) return value.flatMap((one, at) => (one === null ? [] : [savedValue([...path, at])]));
-  return Object.fromEntries(Object.keys(value).map((name) => [name, savedValue([...path, name])]));
+  if (value === null || typeof value !== "object") return value;
+  const savedField = (name) => [name, savedValue([...path, name])];
+  if (!Array.isArray(value)) return Object.fromEntries(Object.keys(value).map(savedField));
+  const order = path.at(-1) === "clauses" ? clauseOrder(path) : [...value.keys()];
+  return order.filter((at) => actionAt([...path, at]) !== "strike").map((at) => savedValue([...path, at]));
 }
 
 // An added decision is saved with the link that the page gave it.
 function savedMotionIndex(path) {
   const index = actionAt(path) ? valueAt(path) : shownValue(path);
-  return index === null ? null : valueAt([...path.slice(0, -3), "motions"]).slice(0, index).filter(Boolean).length;
+  const motions = [...path.slice(0, -3), "motions"];
+  return index === null || WITHDRAWN.has(formatPath([...motions, index])) ? null : savedBefore(motions, index).length;
 }
 
 // The corrections file. It has enough of each record to find it again in a later version's result.
+// `result` and `settled`, the number of changes that this page does not apply, are for a page that goes on from it.
 function correctionsFile() {
   const { sha256, name } = DATA.pack.source;
   const changes = [...DATA.settled, ...savedChanges().map(savedChange)];
-  return { sha256, name, agendaparse: DATA.version, changes, follows: DATA.follows };
+  const { version, result, settled, follows } = DATA;
+  return { sha256, name, agendaparse: version, result, settled: settled.length, changes, follows };
 }
 
 function savedChange({ action, path }) {
   const owner = path.slice(0, Math.max(1, path.findLastIndex((step) => typeof step === "number") + 1));
   if (action === "add") {
     const list = path.slice(0, -1);
-    const earlier = [...originalValue(list), ...valueAt(list).slice(originalValue(list).length, path.at(-1))];
-    const added = { read: earlier.filter(Boolean).map(mainWords), value: savedValue(path) };
+    const earlier = [...originalValue(list), ...savedBefore(list, path.at(-1)).slice(originalValue(list).length)];
+    const added = { read: earlier.map(mainWords), value: savedValue(path) };
     return { action, path: formatPath(list), ...added, ...identityOf(list.slice(0, -1)), ...shownBeside(owner) };
   }
   const known = { action, path: formatPath(path), ...identityOf(owner) };
   if (action === "strike" && typeof path.at(-1) === "number") return known;
-  const value = action === "strike" ? null : savedValue(path); // a deleted field is saved as corrected to null
+  const value = savedValue(path); // a deleted field is saved as corrected to null
   return { ...known, action: "correct", read: originalValue(path), value, ...shownBeside(owner) };
 }
 
@@ -82,7 +88,7 @@ function download() {
   const now = new Date().toISOString();
   const content = { saved: now, ...correctionsFile() };
   DATA.follows = [...DATA.follows, now]; // the next file supersedes this one
-  rememberFile(now);
+  rememberFile(content);
   const link = make("a", {
     href: URL.createObjectURL(new Blob([JSON.stringify(content, null, 1)], { type: "application/json" })),
     download: `${(DATA.pack.source.name || "paper").replace(/\.\w+$/, "")}-corrections.json`,
@@ -90,11 +96,12 @@ function download() {
   link.click();
   URL.revokeObjectURL(link.href);
   lastSaved = JSON.stringify(content.changes);
+  showEarlierFiles();
 }
 
 // Applies the changes that were saved earlier, as if they had just been made.
-function restoreChanges() {
-  for (const { action, steps, value } of DATA.changes) {
+function restoreChanges(changes) {
+  for (const { action, steps, value } of changes) {
     const deleted = action === "correct" && value === null && isShownAsRecord(shapeAt(steps));
     if (action === "strike" || deleted) strike(steps);
     else if (action === "correct") correct(steps, withDefaults(value, shapeAt(steps)));

@@ -9,7 +9,6 @@ function showEdit(path) {
   renewNotes().forEach(showConsequence);
   showHeadings(path);
   if (path[0] === "minutes" && path[2] === "items" && valueAt(path.slice(0, 4))?.where) showNewDecisions(path.slice(0, 4));
-  if (path.at(-1) === "colours") for (const field of elementAt(path).parentElement.children) showColours(field, path);
   showStatus();
 }
 
@@ -28,19 +27,20 @@ function showChange(element, path) {
   const action = actionAt(path);
   for (const kind of ["correct", "strike", "add"]) element.classList.toggle(`change-${kind}`, action === kind);
   element.querySelector(":scope > .was")?.remove();
-  if (action === "correct" && element.matches(".field"))
+  if (action === "correct" && element.matches(".field:not(.grid)"))
     element.append(make("span", { className: "was" }, `was: ${describeValue(originalValue(path), shapeAt(path))}`));
   showNotes(element, path);
 }
 
 function describeValue(value, kind) {
-  if (value !== false && isEmpty(value)) return "empty";
+  if (value === undefined || (value !== false && isEmpty(value))) return "empty";
   if (kind.kind === "map") return Object.values(value).join(", ");
   return kind.kind === "list" ? value.flat().join(", ") : valueView(value, kind);
 }
 
 function showStatus() {
-  const count = correctionsFile().changes.length;
+  const changed = savedChanges().flatMap(({ path }) => (isTableField(path) ? changedCells(path) : [path]));
+  const count = changed.length + DATA.settled.length;
   const refused = [...document.querySelectorAll(".refused")].map((field) => parsePath(field.dataset.path));
   const unsaved = isUnsaved();
   const save = document.getElementById("save");
@@ -53,12 +53,12 @@ function showStatus() {
   status.classList.toggle("unsaved", unsaved || refused.length > 0);
   const rows = [
     ...refused.map((path) => changeRow(changeLink(path, "Refused: the entry is not valid"))),
-    ...savedChanges().map(({ path }) => changeRow(changeLink(path, describeChange(path)), () => changeWithText(path, () => undo(path)))),
+    ...changed.map((path) => changeRow(changeLink(path, describeChange(path)), () => changeWithText(path, () => undo(path)))),
     ...DATA.settled.map(settledRow),
     ...noteRows(),
   ];
   document.getElementById("changes").replaceChildren(...rows);
-  document.getElementById("quality").classList.toggle("outdated", CHANGES.size > 0);
+  document.getElementById("quality").classList.toggle("outdated", changed.length > 0);
   showWarningCount();
   showTitle();
 }
@@ -89,7 +89,7 @@ function placeView(path) {
   const motion = path[4] === "motions" && path.length > 5 && valueOf(path.slice(0, 6));
   const words = motion?.text?.length > MAX_QUOTED_CHARS ? `${motion.text.slice(0, MAX_QUOTED_CHARS)}…` : motion?.text;
   const debate = motion && [`motion ${path[5] + 1}`, words].filter(Boolean).join(": ");
-  return make("span", { className: "cited" }, [breadcrumbs(path), owner, debate].filter(Boolean).join(" · "));
+  return make("span", { className: "cited" }, [breadcrumbs(path), owner, debate, fieldOfCell(path) && cellName(path)].filter(Boolean).join(" · "));
 }
 
 function changeLink(path, description) {

@@ -40,7 +40,8 @@ function blocksOf(path) {
 // A record that is added by hand starts with the whole text of the block that was clicked.
 function onlyBlockWithTextOf(record) {
   const texts = ownTexts(record);
-  const numbers = [...TEXT_BLOCKS.keys()].filter((number) => texts.includes(TEXT_BLOCKS.get(number).text));
+  const isWhole = (text) => texts.includes(text) || texts.includes(labelledClause(text).text);
+  const numbers = [...TEXT_BLOCKS.keys()].filter((number) => isWhole(TEXT_BLOCKS.get(number).text));
   return numbers.length === 1 ? numbers : [];
 }
 
@@ -55,7 +56,7 @@ function markBlocks(path) {
   for (let end = path.length; end > 0 && !numbers.length; end--) numbers = blocksOf(path.slice(0, end));
   const cited = numbers.map((number) => TEXT_BLOCKS.get(number)).filter(Boolean);
   if (!cited.length) return [];
-  const query = printedForm(valueAt(path));
+  const query = fieldOfCell(path) ? "" : printedForm(valueAt(path));
   const holding = query && !shapeAt(path).enum ? cited.filter(({ text }) => comparable(text).includes(query)) : [];
   holding.sort((block, other) => isFurniture(block) - isFurniture(other) || block.text.length - other.text.length);
   const elements = (holding.length ? holding.slice(0, 1) : cited).map(({ element }) => element);

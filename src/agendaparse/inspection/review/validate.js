@@ -12,9 +12,9 @@ function problemIn(value, node, path) {
   if (kind.kind === "value") return null;
   for (const [name, part] of Object.entries(value)) {
     const partNode = kind.of ?? kind.fields[name];
-    const isGap = part === null && kind.kind === "list";
-    if (!partNode || isGap || partNode === kind.fields?.where) continue;
-    const problem = problemIn(part, partNode, [...path, kind.kind === "list" ? Number(name) : name]);
+    const partPath = [...path, kind.kind === "list" ? Number(name) : name];
+    if (!partNode || actionAt(partPath) === "strike" || partNode === kind.fields?.where) continue;
+    const problem = problemIn(part, partNode, partPath);
     if (problem) return problem;
   }
   return null;

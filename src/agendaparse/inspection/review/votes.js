@@ -5,7 +5,7 @@ const WARNINGS = new Map(); // formatted path → { path, note }
 
 function findWarnings() {
   WARNINGS.clear();
-  const changed = new Set([...CHANGES.values()].map(({ path }) => formatPath(path.slice(0, 6))));
+  const changed = new Set(savedChanges().map(({ path }) => formatPath(path.slice(0, 6))));
   const motions = changedRecords("minutes", "items").flatMap((minute) => keptPaths([...minute, "motions"]));
   for (const motion of motions.filter((path) => changed.has(formatPath(path)) || !originalValue(path))) {
     const vote = [...motion, "vote"];

@@ -5,19 +5,17 @@ from __future__ import annotations
 import json
 import os
 from base64 import b64encode
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from functools import cache
 from hashlib import sha256
 from importlib.resources import files
 from itertools import count
-from pathlib import Path
 from string import Template
 from typing import TYPE_CHECKING, cast
 
 from agendaparse import __version__
-from agendaparse.corrections import Corrections, compare_all, load_corrections
-from agendaparse.corrections.find import split_path, steps_of
+from agendaparse.corrections import Corrections
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.pack_views import coloured_blocks, describe_model, describe_quality
 from agendaparse.display.status import CELL_FILLS
@@ -31,6 +29,7 @@ from agendaparse.inspection.review.page_images import page_images
 from agendaparse.inspection.review.pages import page_blocks
 from agendaparse.inspection.review.parts import ReviewData, combine_files
 from agendaparse.inspection.review.result import ReviewPage
+from agendaparse.inspection.review.saved_work import saved_work
 from agendaparse.matching.substantive import source_of_wording
 from agendaparse.models import AgendaPack, Motion
 from agendaparse.pipeline.layout import lay_out_pack
@@ -44,15 +43,14 @@ from agendaparse.runtime.arguments import checks_types
 from agendaparse.runtime.collector import collector_paused
 from agendaparse.schema import json_schema
 from agendaparse.utils.advice import warn_caller
-from agendaparse.utils.paths import expand_home
 
 if TYPE_CHECKING:
     from agendaparse.model_reader.reader import ModelReader
 
 SCRIPTS = (
-    "facts.js", "pages.js", "text.js", "changes.js", "consequences.js", "clauses.js", "votes.js", "validate.js",
-    "typed.js", "editors.js", "saving.js", "earlier_files.js", "status.js", "notes.js", "citing.js",
-    "corrections.js", "quote.js", "find.js", "keys.js", "review.js",
+    "facts.js", "tables.js", "pages.js", "text.js", "changes.js", "consequences.js", "clauses.js", "clause_order.js",
+    "votes.js", "validate.js", "typed.js", "editors.js", "saving.js", "last_save.js", "resuming.js", "status.js",
+    "notes.js", "citing.js", "corrections.js", "quote.js", "find.js", "keys.js", "review.js",
 )  # fmt: skip
 
 _KINDS_OF_COUNCILLOR = (f"{kind} {title}" for kind in OFFICE_KINDS for title in map(str.lower, MEMBER_TITLES))
@@ -70,7 +68,7 @@ def review(
     password: str | None = None,
     ocr: Ocr = "auto",
     form: Form | None = None,
-    corrections: str | os.PathLike[str] | None = None,
+    corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None,
     progress: Callable[[int, int], None] | None = None,
     profile: ProfileLike | None = None,
     model: ModelLike | ModelReader | None = None,
@@ -87,7 +85,7 @@ def review(
         password: The password of an encrypted document.
         ocr: Whether to use OCR on scanned pages, as in `parse`.
         form: The input format, if it should not be detected from the content.
-        corrections: Corrections saved from an earlier review, to continue from: a file, or a folder of them.
+        corrections: Corrections saved from an earlier review, to continue from. They are given as to `parse`.
         profile: The council's own names and wording, as in `parse`.
         progress: Called after each page is rendered, with the number of pages done and the total.
         model: A language model as a second reader, as in `parse`.
@@ -134,37 +132,6 @@ def _without_images(
     return ReviewData(pack, page_blocks(as_printed(layout), pack), traced=traced)
 
 
-def _corrections_for(pack: AgendaPack, place: str | os.PathLike[str]) -> Corrections | None:
-    """The corrections that were saved for a paper. A folder may have none, but a file must be for it."""
-    saved = load_corrections(place).get(pack.source.sha256)
-    if saved is None and not Path(expand_home(place)).is_dir():
-        raise UsageError(
-            f"{os.fspath(place)!r} has corrections for another paper.",
-            remedy="Corrections apply only to one file with identical content. Review that file, or leave them out.",
-        )
-    return saved
-
-
-def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None) -> dict[str, object]:
-    """Sort saved corrections into those that still change something, at their current paths, and the rest."""
-    saved = None if corrections is None else _corrections_for(pack, corrections)
-    comparisons = compare_all(pack.model_dump(mode="json"), saved.changes) if saved else []
-    resolved = [comparison.change.model_dump(mode="json") for comparison in comparisons if not comparison.applies]
-    changes = []
-    for comparison in comparisons:
-        if comparison.applies and comparison.found is not None:
-            change = comparison.change
-            steps = comparison.found.steps
-            if change.action != "strike":
-                steps += split_path(change.path)[1] if change.action == "correct" else steps_of(change.path)[-1:]
-            changes.append({"action": change.action, "steps": steps, "value": comparison.value})
-            changes += [
-                {"action": "strike", "steps": replaced.steps, "value": None} for replaced in comparison.replaces
-            ]
-    follows = (*saved.follows, saved.saved) if saved else ()
-    return {"changes": changes, "settled": resolved, "follows": follows}
-
-
 def _repeated_wordings(pack: AgendaPack) -> Iterator[tuple[str, tuple[str, int]]]:
     """The path of each substantive motion that has the words of another record, and that record's list and index."""
     for paper, minutes in enumerate(pack.minutes):
@@ -186,7 +153,7 @@ def _without_text(pack: AgendaPack) -> AgendaPack:
 
 def _render_html(
     content: ReviewData,
-    corrections: str | os.PathLike[str] | None,
+    corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None,
     first: int | None,
     lines: tuple[int, int] | None = None,
 ) -> ReviewPage:
@@ -200,6 +167,7 @@ def _render_html(
     data = {
         "version": __version__,
         "pack": shown.model_dump(mode="json"),
+        "result": sha256(shown.model_dump_json(exclude={"source"}).encode()).hexdigest(),  # for which paths hold
         "blocks": dict(blocks_by_path(shown, _without_text(traced) if traced else shown)),
         "pages": pages,
         "citations": citations_of(content._replace(pack=shown)),
@@ -212,7 +180,7 @@ def _render_html(
         "wordings": dict(_repeated_wordings(pack)),
         "schema": _cached_schema(),
         "codes": {code: (entry.meaning, f"What to do: {entry.remedy}") for code, entry in CATALOGUE.items()},
-        **_saved_changes(pack, corrections),
+        **saved_work(pack, corrections),
     }
     html = Template(here.joinpath("review.html").read_text("utf-8")).substitute(
         style=here.joinpath("review.css").read_text("utf-8"),
