@@ -9,6 +9,7 @@ from agendaparse import models as m
 from agendaparse.corrections import correct
 from agendaparse.corrections.find import split_path, steps_of, value_at
 from agendaparse.corrections.full_text.misreadings import replaced, replacements_in
+from agendaparse.matching.copies.files import print_hash
 from tests.corrections.changes import at, change, codes
 from tests.split import joining
 
@@ -85,6 +86,14 @@ def test_a_sum_is_corrected_only_in_its_own_minute(write):
     for text in (pack.sections[0].text, pack.to_markdown(), pack.minutes[0].to_markdown(), chunks):
         assert (text.count("£412"), text.count("£912")) == (1, 1)
         assert text.index("£412") < text.index("£912")
+    assert [figure.pounds for figure in pack.figures()] == [412, 912, 472]
+    assert "£912" in pack.to_html()
+
+
+def test_a_corrected_file_is_still_known_when_it_is_downloaded_again():
+    parsed = minutes(joining.word)
+    pack = corrected(parsed, "minutes[0].items[0].title", "Pier")
+    assert print_hash(m.AgendaPack.from_json(pack.to_json())) == print_hash(parsed) is not None
 
 
 @pytest.mark.parametrize(
@@ -112,7 +121,8 @@ def test_a_title_is_corrected_in_the_title_block_and_the_name_of_its_section():
     parsed = report(
         m.SectionBlock(kind="heading", text="Harbour Fces"), title="Harbour Fces", header={"Re": "Harbour Fces"}
     )
-    assert "Fces" not in corrected(parsed, "reports[0].title", "Harbour Fees").model_dump_json(exclude={"corrections"})
+    pack = corrected(parsed, "reports[0].title", "Harbour Fees")
+    assert {pack.sections[0].title, pack.sections[0].text, pack.reports[0].header["Re"]} == {"Harbour Fees"}
 
 
 def test_a_page_still_starts_at_the_same_word():

@@ -15,6 +15,7 @@ BLOCKS = (
         row_pages=(3,),
         row_lines=((8, 8),),
         page_breaks=((5, 3),),
+        uncorrected_text="Funds\nIn May\nFund | Held\nRoof | £990",
         where=OVER,
     ),
 )

@@ -24,7 +24,7 @@ from agendaparse.corrections.find import (
     value_at,
 )
 from agendaparse.corrections.full_text import correct_full_text
-from agendaparse.corrections.full_text.page_breaks import with_moved_page_breaks
+from agendaparse.corrections.full_text.blocks import with_renewed_blocks
 from agendaparse.corrections.motions import ParsedMinute, follow_motions
 from agendaparse.corrections.reshaped import colours_for, width_of
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
@@ -113,7 +113,7 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
         put_cued_actions_first(minute.item)
     origins = {now.steps: was.steps for now in _tracked_records(result) if (was := parsed.get(id(now.record)))}
     history = History({steps: _record_at(pack, origin) for steps, origin in origins.items()})
-    corrected = with_moved_page_breaks(with_derived_values(_validated(result), history), pack)
+    corrected = with_renewed_blocks(with_derived_values(_validated(result), history), pack)
     moved = _moved_minutes(origins)
     remaining = remaining_diagnostics(pack, corrected, moved) if applied else pack.diagnostics
     notes = (_diagnostic(comparison) for comparison in comparisons if comparison.state != "needed")

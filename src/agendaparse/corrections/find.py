@@ -22,7 +22,7 @@ _PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$|^basis$|^level$")  
 _CLASSIFICATIONS = frozenset(
     {"kind", "outcome", "status", "previous_status", "ratings", "role", "direction", "withdrew", "deferred"}
 )
-_INFERRED_FIELDS = ("agenda_item", "status_source", "not_held", "report")
+_INFERRED_FIELDS = ("agenda_item", "status_source", "not_held", "report", "colours")
 _WORDING_FIELDS = ("text", "title", "interest", "person")
 _PAGE_NUMBER = re.compile(r"\bpage \d+(?: of \d+)?", re.IGNORECASE)
 _SPACE_BETWEEN_LETTERS = re.compile(r"(?<!\d) (?!\d)")  # "car park", but not "item 4" or "1 2"

@@ -52,6 +52,9 @@ class SectionBlock(Record):
             "Each point at which the block goes to another page: the index in its `full_text`, and that PDF page."
         ),
     )
+    uncorrected_text: str | None = Field(
+        default=None, description="Its `full_text` as parsed, if a correction changed that; else null."
+    )
     exempt: bool = Field(default=False, description="True in an exempt section or in private business.")
     where: Evidence = ()
 

@@ -57,6 +57,7 @@ def test_a_corrected_sum_is_in_the_markdown_and_the_chunks(user):
     pack = user.corrected()
     for text in (pack.to_markdown(), pack.minutes[0].to_markdown(), " ".join(chunk.text for chunk in pack.chunks())):
         assert [figure for figure in ("412", "472", "1,830", "1,880") if figure in text] == ["472", "1,880"]
+    assert pack.figures()[0].pounds == 1880
 
 
 def test_a_cell_is_found_by_its_words_and_by_a_click(user):

@@ -6,7 +6,9 @@ it to "£472", those copies follow. Other facts do not, because the review page 
 1. `places` finds the blocks and paragraphs at the record's place.
 2. `tables` finds the corrected cells among them, and `misreadings` the corrected words.
 3. All are found in the text as parsed, and then written together.
-4. `page_breaks` renews the positions that count characters.
+4. `blocks` keeps the parsed text of each changed block, and moves its page breaks.
+
+The colours of a block stay as parsed, because an archive knows a second download of a file by them too.
 """
 
 from collections.abc import Iterable, Sequence
@@ -23,7 +25,7 @@ from agendaparse.utils.grouping import group_by
 
 _TITLES: Final = ("title", "heading")
 _HEADINGS: Final = (*_TITLES, "number", "label", "ref", "reference")  # which are printed first in their record
-_TABLE_FIELDS: Final = ("columns", "rows", "colours")
+_TABLE_FIELDS: Final = ("columns", "rows")
 
 
 def correct_full_text(pack: AgendaPack, result: Json, comparisons: Sequence[Comparison]) -> None:
@@ -76,7 +78,7 @@ class _TextChanges:
         cells = table_values(blocks, found.record, name, value)
         self._cells |= cells
         read = found.record[name]
-        if name == "colours" or not changed_cells((name,), read, value):
+        if not changed_cells((name,), read, value):
             return
         copies = [*self._places.copies_of(found), texts_of([] if cells else blocks)]
         for old, new in zip(read, value, strict=True) if name == "rows" else [(read, value)]:

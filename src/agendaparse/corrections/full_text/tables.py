@@ -9,7 +9,7 @@ from agendaparse.corrections.reshaped import colours_for, width_of
 
 
 def table_values(blocks: Sequence[Found], table: Json, field: str, value: Any) -> dict[Steps, Any]:
-    """The values that some blocks get from a table's corrected `columns`, `rows` or `colours`, by their paths."""
+    """The values that some blocks get from a table's corrected `columns` or `rows`, by their paths."""
     cells = changed_cells((field,), table[field], value)
     if cells is None:
         return _reshaped(blocks, table, field, value)

@@ -74,7 +74,7 @@ class MeetingFile:
     @cached_property
     def words(self) -> Counter[str]:
         """Its words, without those that a redaction adds."""
-        return words_in("\n".join(section.text for section in self.pack.sections))
+        return words_in("\n".join(map(parsed_text, self.pack.sections)))
 
     def is_named_after(self, original: MeetingFile) -> bool:
         """Whether its name says that it is the redacted edition of another file."""
@@ -223,7 +223,7 @@ def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     is_clear = a.kind == "minutes" or not _are_at_odds(a.marks, b.marks)
     if is_clear:
         yield "it is approved" if a.marks.status > 0 else "the other is provisional", a.marks.status, b.marks.status
-    if a.is_corrected() != b.is_corrected() and a.section and b.section and a.section.text == b.section.text:
+    if a.is_corrected() != b.is_corrected() and a.section and b.section and _print_the_same(a.section, b.section):
         yield "it was corrected, and the other prints the same", a.is_corrected(), b.is_corrected()
     if a.marks.issued and b.marks.issued:
         yield "it was issued later", a.marks.issued.toordinal(), b.marks.issued.toordinal()
@@ -235,6 +235,15 @@ def _comparisons(a: Edition, b: Edition) -> Iterator[tuple[str, int, int]]:
     if not _are_at_odds(a.name_marks, b.name_marks):
         yield BY_FILE_NAME, a.name_marks.status, b.name_marks.status
         yield BY_FILE_NAME, a.name_marks.version, b.name_marks.version
+
+
+def _print_the_same(section: Section, other: Section) -> bool:
+    return parsed_text(section) == parsed_text(other)
+
+
+def parsed_text(section: Section) -> str:
+    """The text of a section without the user's corrections, by which a second download of its file is known."""
+    return "\n\n".join(block.uncorrected_text or block.full_text for block in section.blocks)
 
 
 def _standing(edition: Edition, replaced: Container[str]) -> Hashable:

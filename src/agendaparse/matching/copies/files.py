@@ -16,7 +16,7 @@ from agendaparse.grammar.numbers.sums import sums_in
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.periods import find_period, seasons_and_weeks_in
 from agendaparse.grammar.text import folded_words
-from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, opening_lines
+from agendaparse.matching.copies.editions import Edition, Kind, MeetingFile, opening_lines, parsed_text
 from agendaparse.matching.copies.records import MIN_SAME_TEXT, Copy, changes_between, find_copies, name_of
 from agendaparse.matching.copies.subjects import Subject, person_not_in
 from agendaparse.matching.titles import spaced_stem
@@ -201,7 +201,7 @@ def _subject(file: MeetingFile) -> Subject:
 
 
 def _text(pack: AgendaPack) -> str:
-    return "\n".join(section.text for section in pack.sections)
+    return "\n".join(map(parsed_text, pack.sections))
 
 
 def _dates(pack: AgendaPack) -> set[date | None]:

@@ -18,7 +18,15 @@ from itertools import combinations, pairwise, product
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.editions import without_marks
 from agendaparse.grammar.numbers.sums import sums_in
-from agendaparse.matching.copies.editions import BY_FILE_NAME, Edition, Record, fuller_first, in_order, why_preferred
+from agendaparse.matching.copies.editions import (
+    BY_FILE_NAME,
+    Edition,
+    Record,
+    fuller_first,
+    in_order,
+    parsed_text,
+    why_preferred,
+)
 from agendaparse.matching.copies.subjects import Subject, person_not_in
 from agendaparse.matching.items import is_same_entry
 from agendaparse.matching.papers import label_in
@@ -150,7 +158,7 @@ def _text_with_appendices(edition: Edition) -> str:
     sections = [edition.section] if edition.section else []
     if isinstance(edition.record, Report):
         sections += edition.file.sections.appendices_of(edition.record)
-    return "\n".join(section.text for section in sections)
+    return "\n".join(map(parsed_text, sections))
 
 
 @dataclass(frozen=True, eq=False)
@@ -251,7 +259,7 @@ class _Content:
 
     @cached_property
     def section_words(self) -> list[str]:
-        return _words(self.edition.section.text) if self.edition.section else []
+        return _words(parsed_text(self.edition.section)) if self.edition.section else []
 
     @cached_property
     def pairs(self) -> Counter[tuple[str, str]]:
@@ -260,7 +268,7 @@ class _Content:
     @cached_property
     def printed(self) -> str:
         section = self.edition.section
-        return f"{section.text if section else ''}\n{self.edition.text}"
+        return f"{parsed_text(section) if section else ''}\n{self.edition.text}"
 
     @cached_property
     def letters(self) -> str:

@@ -17,7 +17,7 @@ from agendaparse.grammar.streets import STREET_WORDS
 from agendaparse.grammar.tables.periods import find_period, seasons_and_weeks_in, year_of
 from agendaparse.grammar.tables.status import RAG_NAMES
 from agendaparse.grammar.text import folded_words
-from agendaparse.matching.copies.editions import OPENING_BLOCKS, Edition
+from agendaparse.matching.copies.editions import OPENING_BLOCKS, Edition, parsed_text
 from agendaparse.matching.titles import diverge, spaced_stem, terms_of
 from agendaparse.models import Contact, Minutes, Person, RagTable, Report, Section, Signatory, WorkPlan
 from agendaparse.models.common import Model
@@ -122,7 +122,7 @@ class Subject:
 
     @cached_property
     def _text(self) -> str:
-        return self.edition.section.text if self.edition.section else self.edition.text
+        return parsed_text(self.edition.section) if self.edition.section else self.edition.text
 
     @cached_property
     def _vocabulary(self) -> set[str]:
