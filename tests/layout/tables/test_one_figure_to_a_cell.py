@@ -72,6 +72,12 @@ def test_a_dash_in_a_column_of_its_own_is_nil(others, x):
     assert rows_of(printed(HEADER, [(50, "Pier"), (x, "-"), (350, "1,310")], *lines))[0] == "Pier|-|1,310"
 
 
+def test_a_column_of_dashes_without_a_header_is_nil_if_one_has_no_figure_after_it():
+    figures = ("1,310", "1,320", "1,330", "-")
+    lines = ([(50, name), (250, "1,250"), (305, "-"), (355, new)] for name, new in zip(NAMES, figures, strict=True))
+    assert rows_of(printed(HEADER, *lines))[0] == "Pier|1,250|-|1,310"
+
+
 @pytest.mark.parametrize("figures", [("-", "1,310"), ("1,310", "-")])
 def test_a_dash_above_or_below_a_figure_is_not_its_sign(figures):
     canvas = Canvas().grid(XS, [189, 203, 217, 245])

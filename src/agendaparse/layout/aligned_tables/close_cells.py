@@ -3,11 +3,20 @@
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from agendaparse.document import Segment
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
-from agendaparse.layout.tables.columns import MINUS_SIGNS, Interval, are_amounts, is_figure, is_numeric, is_whole_amount
+from agendaparse.layout.tables.columns import (
+    MINUS_SIGNS,
+    Interval,
+    are_amounts,
+    is_figure,
+    is_numeric,
+    is_whole_amount,
+    merge_intervals,
+)
 
 MIN_LINES = 3  # in which a name starts at the same place after an amount
 
@@ -24,8 +33,17 @@ def with_cells_apart(rows: Sequence[ChunkRow]) -> list[ChunkRow]:
     return [_with_chunks(row, _names_apart(row, edges)) if row.numbers else row for row in rows]
 
 
-def with_signs_attached(row: ChunkRow, numbers: Sequence[Interval], header: Sequence[ChunkRow]) -> ChunkRow:
-    """Join a figure with a minus or "Cr" at the left of its cell. A dash in a column of its own means nil."""
+def with_signs_attached(
+    body: Sequence[ChunkRow], numbers: Sequence[Interval], header: Sequence[ChunkRow]
+) -> list[ChunkRow]:
+    """Join each figure with a minus or "Cr" at the left of its cell. A dash in a column of its own means nil."""
+    pairs = (pair for row in body for pair in pairwise(row.chunks))
+    nils = (dash.extent for dash, after in pairs if dash.text in MINUS_SIGNS and not _is_unsigned(after))
+    columns = merge_intervals([*numbers, *nils])
+    return [_signed(row, columns, header) for row in body]
+
+
+def _signed(row: ChunkRow, numbers: Sequence[Interval], header: Sequence[ChunkRow]) -> ChunkRow:
     chunks = row.chunks[:2]
     for chunk in row.chunks[2:]:
         before, sign = chunks[-2:]

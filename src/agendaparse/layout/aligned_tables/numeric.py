@@ -89,7 +89,7 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     body = [_split_amounts(row, numbers) for row in (*above[header_lines:], *body)]
     body = [_split_leading_figures(row, above[:header_lines]) for row in body]
     if header_lines:
-        body = [with_signs_attached(row, numbers, above[:header_lines]) for row in body]
+        body = with_signs_attached(body, numbers, above[:header_lines])
     empty = _empty_columns(above[header_lines - 1], body, numbers) if header_lines else []
     typical = _typical_rows(body, numbers)
     if len(typical) == 1:  # a column needs text in two lines
