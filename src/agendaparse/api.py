@@ -83,7 +83,7 @@ def parse(
         ocr: Whether to read scanned pages by OCR: "auto" (if it is installed), True (fail if it is not) or False.
             True also reads again a scan that already has text.
         pages: The PDF pages to read, counted from 1: text such as "1-3,7", "10-end" or "all", one number, a list or a
-            `range`. The default is all pages.
+            `range`. The default is all pages. Earlier pages are still read, without OCR, to know what is private.
         progress: Called with the number of pages done and the total, which are equal only when the parse has finished.
             A file that is not a PDF counts as one page.
         form: The file format, if it should not be detected from the content: "pdf", "docx", "doc", "rtf", "odt",
@@ -203,22 +203,23 @@ class FileParser:
             guarded = reader
             if reader is not None and reader.ask is not None and not reader.selection.send_exempt:
                 opened = list(opened)
-                guarded = replace(reader, exempt_files=reader.exempt_files | parser._exempt_files(opened))
+                guarded = replace(reader, withheld=reader.withheld | parser._withheld_pages(opened))
             packs = [parser._parse_file(file, guarded, progress, is_merged=is_list) for file in opened]
             pack = only_parts(self._with_unused_corrections(_merged(packs) if is_list else packs[0]), self.parts)
             checkpoint()
         progress.finish()
         return pack
 
-    def _exempt_files(self, files: Sequence[Source]) -> frozenset[str]:
+    def _withheld_pages(self, files: Sequence[Source]) -> frozenset[tuple[str, int | None]]:
         """Read several files by the rules alone, before a model sees any: an agenda may close another's item."""
         if len(files) == 1 and not (self.form is None and is_mail(files[0])):
             return frozenset()
-        from agendaparse.model_reader.confidential import exempt_files  # slow to import
+        from agendaparse.matching.exempt.doubt import pages_of, withheld_sections  # slow to import
 
         parser = replace(self, progress=None, parts=None)
         unreported = ParseProgress(None, len(files))
-        return exempt_files(_merged([parser._parse_file(file, None, unreported, is_merged=True) for file in files]))
+        merged = _merged([parser._parse_file(file, None, unreported, is_merged=True) for file in files])
+        return pages_of(merged, withheld_sections(merged))
 
     def _open_each(self, files: Sequence[SourceLike]) -> Iterator[Source]:
         """Open the files one at a time, under the names that the caller gave."""
@@ -257,7 +258,7 @@ class FileParser:
             if pack is None:
                 read_file = partial(self._read, opened, self.pages, self.ocr, on_page)
                 layout = _layout_of(read_once(opened, read_file), table_reader)
-                pack = run_stages(layout, reader=reader, model_parts=self.parts, expected=self.expected).pack
+                pack = self._parse_layout(opened, layout, reader)
                 del layout  # or the collector would scan all of its objects as soon as it resumes
         if self.corrections is None:
             return pack
@@ -265,6 +266,22 @@ class FileParser:
 
         by_hash = self.corrections if isinstance(self.corrections, Mapping) else load_corrections(self.corrections)
         return with_corrections(pack, by_hash)
+
+    def _parse_layout(self, opened: Source, layout: DocumentLayout, reader: ModelReader | None) -> AgendaPack:
+        """Run the later stages. If only some pages were requested, the others still say what is private."""
+
+        def run(reader: ModelReader | None) -> AgendaPack:
+            return run_stages(layout, reader=reader, model_parts=self.parts, expected=self.expected).pack
+
+        def lay_out_pages(pages: range) -> DocumentLayout:
+            document = read(opened, password=self.password, engine=self.engine, ocr=False, pages=pages, form=self.form)
+            return _layout_of(document, None)
+
+        if not layout.source.is_excerpt:
+            return run(reader)
+        from agendaparse.pipeline.excerpts import parse_excerpt  # slow to import
+
+        return parse_excerpt(layout, reader, run, lay_out_pages)
 
     def _with_unused_corrections(self, pack: AgendaPack) -> AgendaPack:
         """Warn if the corrections are for none of the files. They need not be for each of them."""

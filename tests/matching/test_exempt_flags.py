@@ -5,6 +5,7 @@ import sys
 from unittest.mock import patch
 
 import pytest
+from pydantic import TypeAdapter
 
 import agendaparse
 from agendaparse import models as m
@@ -278,6 +279,21 @@ def flags_of(*paragraphs, title="Staffing", later=("Rents",)):
         f"{EXCLUDED} and that they be asked to withdraw.",
         "The Clerk said that the public were excluded for the following item.",
         f"Under Standing Order 3, it was {EXCLUDED}.",
+        "Under Section 50A(4) of the Act, the Committee excluded the public from the meeting.",
+        "The Council voted to exclude the press and public.",
+        "The following item was considered with the press and public excluded.",
+        "It was resolved, under the Act, to consider the following matter in private.",
+        "Press and public excluded at 8.40 pm.",
+        "The remaining business was taken behind closed doors.",
+        "It was resolved under the Public Bodies (Admission to Meetings) Act 1960 that the public leave.",
+        "It was agreed that the Council move 'In Committee'.",
+        "The meeting went into committee at 8.15 pm.",
+        "It was agreed that the following items be taken in committee.",
+        "PENDERFYNWYD cau allan y wasg a'r cyhoedd o'r cyfarfod.",
+        "Penderfynwyd wahardd y cyhoedd o'r eitem ganlynol.",
+        "Penderfynwyd bod y wasg a'r cyhoedd yn cael eu heithrio.",
+        "Caewyd y wasg a'r cyhoedd allan.",
+        "Cytunwyd i symud i sesiwn gaeedig.",
         f"Under the Act (as amended) and Standing Order 3, it was {EXCLUDED}.",
     ],
 )
@@ -289,6 +305,13 @@ def test_a_closing_covers_the_next_minute(sentence):
     "paragraphs",
     [
         ["Two members of the public left the meeting."],
+        ["This was discussed in committee."],
+        ["The reason was given.", "Commercially sensitive information."],
+        ["The Bill went into committee."],
+        ["The Council moved into Committee Room 2."],
+        ["The landowner excluded the public."],
+        ["Cllr Ash said the governors had excluded the press from their meeting."],
+        ["Mae'r perchennog wedi gwahardd y cyhoedd o'r traeth."],
         ["The Chair asked the public to leave their dogs at home."],
         ["The tenders will be opened in July, in closed session."],
         ["The Council met tenants in private housing."],
@@ -386,10 +409,97 @@ HEARD = "A complaint was heard."
         ([f"{EXCLUDED} for the remaining items, to the end of the meeting.", HEARD], "-x -"),
         (["The Clerk said that the public were excluded for this item.", HEARD], "X -"),
         ([f"{EXCLUDED} for this item.", HEARD], "X -"),
+        (["The Council went into committee.", HEARD, "The Council came out of committee.", "Rents rose."], "-x-- -"),
+        ([f"{EXCLUDED}.", "Paragraph 6 of Part 1 of Schedule 7A applies."], "-- X"),
+        (["Rents rose.", "Items restricted under Part 1 of Schedule 6"], "-- X"),
     ],
 )
 def test_a_minute_is_closed_part_way(paragraphs, expected):
     assert flags_of(*paragraphs) == expected
+
+
+@pytest.mark.parametrize(
+    ("title", "paragraphs", "expected"),
+    [
+        ("Councillors voted to exclude the press and public.", [], " X"),
+        ("Exclusion of the Press and Public", ["Proposed by Cllr Ash. Carried."], "- X"),
+        ("Exclusion of the Press and Public", ["Agreed.", HEARD], "-x X"),
+        ("Exclusion of the Press and Public", ["Agreed for item 7 and item 9."], "- X"),
+        ("Cau allan y wasg a'r cyhoedd", ["Cytunwyd."], "- X"),
+        ("Motion to go into committee", ["Agreed."], "- X"),
+        ("Public Bodies (Admission to Meetings) Act 1960", ["Resolved."], "- X"),
+        ("Public Bodies (Admission to Meetings) Act 1960", ["It was agreed that filming be allowed."], "- -"),
+        ("Exclusion of the Press and Public", ["None."], "- -"),
+        ("Exclusion of the Press and Public", ["There were no confidential items."], "- -"),
+        ("Exclusion of the Press and Public", ["All items were taken in public."], "- -"),
+        ("Exclusion of the Press and Public", ["The motion was lost."], "- -"),
+        ("Policy on the exclusion of the press", ["Adopted."], "- -"),
+        ("Exclusion of the public from the pier", ["Noted."], "- -"),
+    ],
+)
+def test_the_exclusion_is_the_title(title, paragraphs, expected):
+    assert flags_of(*paragraphs, title=title) == expected
+
+
+@pytest.mark.parametrize(
+    ("committee", "text", "is_closed"),
+    [
+        ("Parish Council", "Cllr Ash attended the Trust. The Board met in private.", False),
+        ("Parish Council", "Cllr Ash gave a report. The District Council went into closed session.", False),
+        ("Parish Council", "Cllr Ash explained that the public were excluded from the Cabinet meeting.", False),
+        ("Parish Council", "Cllr Ash gave a report. The Council went into closed session.", True),
+        ("Harbour Board", "Cllr Ash gave a report. The Board met in private.", True),
+        ("Harbour Committee", "The Board met in private.", True),
+        (None, "Cllr Ash gave a report. The Board met in private.", True),
+    ],
+)
+def test_a_report_of_another_bodys_private_meeting_closes_nothing(committee, text, is_closed):
+    items = [{"title": "Harbour", "paragraphs": [{"text": text}]}, {"title": "Rents"}]
+    assert flagged(minutes=[{"committee": committee, "items": items}]).minutes[0].items[1].exempt is is_closed
+
+
+@pytest.mark.parametrize(("number", "is_closed"), [(None, True), ("2", False)])
+def test_a_mark_that_was_read_as_a_minute_heads_the_next(number, is_closed):
+    items = [{"number": number, "title": "Not for publication"}, {"number": "3", "title": "Pay"}]
+    assert flagged(minutes=[{"items": items}]).minutes[0].items[1].exempt is is_closed
+
+
+CLOSE = "The meeting closed at 9.00 pm."
+
+
+@pytest.mark.parametrize(
+    ("ending", "is_shown"),
+    [
+        (f"{CLOSE}\n\n## Payments\n\n| Payee | Sum |\n|---|---|\n| Oakmead | £4.00 |", True),
+        (f"The bids are attached.\n\n{CLOSE}\n\n| Firm | Bid |\n|---|---|\n| Oakmead | £4.00 |", False),
+        (f"{CLOSE}\n\nRESOLVED that Oakmead be given the work.", False),
+        ("The public session closed at 9.00 pm.\n\n| Firm | Bid |\n|---|---|\n| Oakmead | £4.00 |", False),
+    ],
+)
+def test_a_closed_session_ends_with_the_meeting(ending, is_shown):
+    pack = parsed(minutes(f"## 1. Rents\n\nNoted.\n\n## 2. Pay (Exempt)\n\nQuill is ill.\n\n{ending}\n"))
+    page = pack.sections[0].to_html()
+    assert ("Oakmead" in page, "Quill" in page) == (is_shown, False)
+
+
+@pytest.mark.parametrize(
+    "annex",
+    [
+        "## Confidential Annex\n\nQuill was warned about his conduct.",
+        "## Minutes of the closed session\n\n## 3. Pay\n\nRESOLVED that Quill be warned.",
+        "## Confidential Minutes\n\nAction: The Clerk to write to Quill.",
+    ],
+)
+def test_a_marked_annex_after_the_close_is_private(annex):
+    pack = parsed(minutes(f"## 1. Rents\n\nRESOLVED that rents rise.\n\n## 2. Pier\n\nNoted.\n\n{CLOSE}\n\n{annex}\n"))
+    page = pack.to_html() + pack.sections[0].to_html()
+    assert ("rents rise" in page, "Quill" in page) == (True, False)
+
+
+def test_a_minutes_title_at_the_top_of_a_page_marks_only_that_minute():
+    items = [{"number": "2", "title": "Confidential"}, {"number": "3", "title": "Rents"}]
+    pack = flagged(section("minutes", *TEXT, 2, "Confidential", "3 Rents"), minutes=[{"items": items}])
+    assert [item.exempt for item in pack.minutes[0].items] == [True, False]
 
 
 def test_a_group_of_minutes_is_closed_by_its_heading():
@@ -469,6 +579,41 @@ def test_an_earlier_result_gets_the_flags_of_a_new_parse(text):
 def test_only_an_earlier_result_is_decided_again(version, expected):
     stored = {"schema_version": version, "source": {"sha256": "0" * 64}, "minutes": [{"items": [{"exempt": True}]}]}
     assert load_json(json.dumps(stored)).minutes[0].items[0].exempt is expected
+
+
+@pytest.mark.parametrize("version", ["1.14", "1.15"])
+def test_an_earlier_result_gets_its_flags_however_it_is_loaded(version):
+    paper = section("report", "In Confidence", *TEXT)
+    stored = {"schema_version": version, "source": {"sha256": "0" * 64}, "sections": [paper], "reports": [{}]}
+    adapter = TypeAdapter(list[m.AgendaPack])
+    loaded = [
+        m.AgendaPack.model_validate_json(json.dumps(stored)),
+        m.AgendaPack(**stored),
+        *adapter.validate_python([stored]),
+    ]
+    assert all(chunk.metadata["exempt"] for pack in loaded for chunk in pack.chunks())
+    assert all(pack.reports[0].in_exempt_section for pack in loaded)
+    assert not corrected(loaded[0], "sections[0].exempt", loaded[0].sections[0], False).sections[0].exempt
+
+
+@pytest.mark.parametrize(
+    ("item", "corrections", "expected"),
+    [
+        ({"title": "Pay (In Committee)"}, [], True),
+        ({"title": "Pay", "group": "Items in Committee"}, [], True),
+        ({"title": "Pay", "description": "Paragraph 1 of Part 1 of Schedule 7A"}, [], True),
+        ({"title": "Exclusion of the Public", "description": "Paragraph 1 of Part 1 of Schedule 7A"}, [], False),
+        ({"title": "Pay (In Committee)"}, [{"action": "correct", "path": "agenda[0].exempt"}], False),
+    ],
+)
+def test_a_stored_agenda_is_read_with_todays_marks(item, corrections, expected):
+    fields = {
+        "agenda": [{"number": "1", **item}],
+        "sections": [section("report", item="1")],
+        "corrections": corrections,
+    }
+    pack = m.AgendaPack(schema_version="1.15", source={"sha256": "0" * 64}, **fields)
+    assert (pack.agenda[0].exempt, pack.sections[0].exempt) == (expected, expected)
 
 
 def corrected(pack, path, record, value):
@@ -571,9 +716,9 @@ def test_a_lone_agenda_is_exempt_by_its_own_file_and_does_not_hide_other_records
     assert flagged(FRONT, minutes=[{"items": [{"title": "Pay (Confidential)"}]}]).minutes[0].items[0].exempt
 
 
-@pytest.mark.parametrize(("paper", "unused"), [(FRONT, "packs"), (section("report", *TEXT), "minutes")])
-def test_a_paper_loads_no_rules_for_other_kinds(paper, unused):
-    with patch.dict(sys.modules, {f"agendaparse.matching.exempt.{unused}": None}):
+@pytest.mark.parametrize("paper", [FRONT, section("report", *TEXT)])
+def test_another_paper_loads_no_rules_for_minutes(paper):
+    with patch.dict(sys.modules, {"agendaparse.matching.exempt.minutes": None}):
         assert not flagged(paper).sections[0].exempt
 
 

@@ -17,10 +17,11 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from agendaparse.archive.query.exempt_rows import exempt_rows
+from agendaparse.archive.query.withheld_papers import withheld_pages
 from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.batch.jobs import ANSWERS_FOLDER, AnswersNeeded, Waiting
+from agendaparse.matching.exempt.doubt import FilePage
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
 from agendaparse.model_reader.reader import ModelReader
 from agendaparse.model_reader.requests import HASH_CHARS, Request
@@ -70,7 +71,7 @@ class ModelSetup:
         digest: Identifies the options in `files.version`. It is empty if the run only reuses the archive's answers.
         settled: What has been asked for the file of this job. Each job has its own copy.
         may_ask: False in the first round, in which a file is stored without the answers that it lacks.
-        exempt_files: The hashes of the file of this job and of those inside it, if another file closes any of it.
+        withheld: The pages of this job that are not sent, perhaps for a reason in another file.
     """
 
     selection: Selection
@@ -78,7 +79,7 @@ class ModelSetup:
     digest: str
     settled: Settled = field(default_factory=dict)
     may_ask: bool = True
-    exempt_files: frozenset[str] = frozenset()
+    withheld: frozenset[FilePage] = frozenset()
 
     @classmethod
     def of(cls, settings: ModelSettings, store: Store, own_folder: Path | None = None) -> ModelSetup:
@@ -101,11 +102,11 @@ class ModelSetup:
     def reader(self) -> ModelReader:
         """The reader for `parse`. It raises `AnswersNeeded` instead of asking."""
         ask = self._ask if self.selection.name else None
-        return ModelReader(self.selection, self.answers, ask, exempt_files=self.exempt_files)
+        return ModelReader(self.selection, self.answers, ask, withheld=self.withheld)
 
     def for_paper(self, pack: str, linked: Catalogue) -> ModelSetup:
         """The setup for a paper in the second round. `linked` is the archive as the first round left it."""
-        return replace(self, exempt_files=exempt_rows(linked).files_closed_by_others(pack))
+        return replace(self, withheld=withheld_pages(linked, pack))
 
     def _ask(self, requests: Sequence[Request]) -> dict[str, Unanswered]:
         if new := [request for request in requests if request.key not in self.settled]:

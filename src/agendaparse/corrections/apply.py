@@ -36,6 +36,7 @@ from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.matching.exempt.packs import with_renewed_flags
 from agendaparse.models import AgendaPack, Correction, Diagnostic
 from agendaparse.models.minute_links import MinutePosition, linked, relinked
+from agendaparse.models.pack import KEEP_FLAGS
 from agendaparse.pipeline.checks.quality import reassessed
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.utils.advice import warn_caller
@@ -155,7 +156,7 @@ def _moved_minutes(origins: Mapping[Steps, Steps]) -> dict[MinutePosition, Minut
 
 def _validated(result: Json) -> AgendaPack:
     try:
-        return AgendaPack.model_validate(result)
+        return AgendaPack.model_validate(result, context=KEEP_FLAGS)
     except ValidationError as error:
         first = error.errors()[0]
         raise UsageError(

@@ -29,6 +29,7 @@ MAX_CHARS = 600  # read from each line; enough for a title block that a converte
 MAX_TITLE_WORDS = 30  # enough for a title that names the body, the date and the venue
 MIN_SENTENCE_WORDS = 5  # with fewer, a line that ends in a full stop may be a title
 MAX_HEADING_CHARS = 80
+_GROUND_OPENINGS = ("by virtue", "not for", "exempt information", "yn rhinwed", "trwy rinwedd")
 
 
 class Feature(StrEnum):
@@ -172,7 +173,7 @@ def line_features(text: str) -> Features:
     line = text[:MAX_CHARS]
     words = text.count(" ") + 1
     is_prose = words > MAX_TITLE_WORDS or (words >= MIN_SENTENCE_WORDS and line.endswith(".") and not line.isupper())
-    if is_prose and line.lower().startswith(("by virtue", "not for")) and is_marking(line):
+    if is_prose and line.lower().startswith(_GROUND_OPENINGS) and is_marking(line):
         return frozenset()  # the ground of an exemption is a sentence, but heads the paper below it
     if (
         is_prose

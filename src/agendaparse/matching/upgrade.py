@@ -20,10 +20,6 @@ def upgrade(pack: AgendaPack) -> AgendaPack:
     diagnostics = tuple(map(_with_value, pack.diagnostics))
     if diagnostics != pack.diagnostics:
         pack = pack.model_copy(update={"diagnostics": diagnostics})
-    if minor_version(pack.schema_version) < _FIRST_WITH_FLAGS:
-        from agendaparse.matching.exempt.packs import with_renewed_flags  # slow to import
-
-        pack = with_renewed_flags(pack)
     motions = (motion for minutes in pack.minutes for item in minutes.items for motion in item.motions)
     is_unworded = any(motion.kind == "substantive" and not motion.text for motion in motions)  # as before 0.20
     if not is_unworded or pack.corrections:  # a correction may have removed the wording
@@ -36,6 +32,16 @@ def upgrade(pack: AgendaPack) -> AgendaPack:
         for index, item in enumerate(minutes.items)
     }
     return with_derived_values(pack, History(items))
+
+
+def with_current_flags(pack: AgendaPack) -> AgendaPack:
+    """Flag what is private in the result of an earlier release, by today's rules. Stored flags stay."""
+    from agendaparse.matching.exempt.packs import with_exempt_flags, with_renewed_flags  # slow to import
+    from agendaparse.matching.exempt.stored_agendas import with_marked_items
+
+    pack = with_marked_items(pack)
+    has_flags = minor_version(pack.schema_version) >= _FIRST_WITH_FLAGS
+    return with_exempt_flags(pack) if has_flags else with_renewed_flags(pack)
 
 
 def _with_value(note: Diagnostic) -> Diagnostic:

@@ -5,7 +5,6 @@ from collections.abc import Iterator, Sequence
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, place_minutes
 from agendaparse.model_reader.text import NumberedEntry, NumberedText, Position, words_of
 from agendaparse.models import AgendaPack, MinuteItem
-from agendaparse.models.navigation import file_of
 
 
 def is_withheld(paper: AgendaPack) -> bool:
@@ -14,14 +13,6 @@ def is_withheld(paper: AgendaPack) -> bool:
         minutes.items and all(item.has_exempt_text for item in minutes.items) for minutes in paper.minutes
     )
     return paper.sections[0].exempt or any(is_all_private)
-
-
-def exempt_files(merged: AgendaPack) -> frozenset[str]:
-    """The hashes of those files of a merged pack in which every paper is exempt."""
-    papers = [section for section in merged.sections if section.kind != "blank"]
-    with_exempt = {file_of(paper) for paper in papers if paper.exempt}
-    with_open = {file_of(paper) for paper in papers if not paper.exempt}
-    return frozenset(file.sha256 for file in merged.source.files if file.name in with_exempt - with_open)
 
 
 def exempt_entries(items: Sequence[MinuteItem], text: NumberedText) -> Iterator[NumberedEntry]:

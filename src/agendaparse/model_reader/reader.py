@@ -43,7 +43,7 @@ class ModelReader:
         ask: Asks the model; None if only stored answers are used.
         usage: What has been asked from this process.
         status: Describes what `ask` is waiting for.
-        exempt_files: The hashes of the files of which nothing is sent, perhaps for a reason in another file.
+        withheld: What is not sent for a reason elsewhere: the hash of a file, with a page or None for all of it.
     """
 
     selection: Selection
@@ -51,7 +51,7 @@ class ModelReader:
     ask: Ask | None = None
     usage: Usage | None = None
     status: Callable[[], str] | None = None
-    exempt_files: frozenset[str] = frozenset()
+    withheld: frozenset[tuple[str, int | None]] = frozenset()
 
     def __reduce__(self) -> tuple[type[ModelReader], tuple[Selection, AnswerStore]]:
         """Pickle without the connection: the copy uses only stored answers."""

@@ -23,6 +23,7 @@ _FUNCTIONS: Final = {
     "linked_frame": ("agendaparse.archive.pack_methods", "linked_frame"),
     "markdown": ("agendaparse.exporters.markdown", "to_markdown"),
     "papers_for": ("agendaparse.matching.meeting_papers", "papers_for"),
+    "with_current_flags": ("agendaparse.matching.upgrade", "with_current_flags"),
     "upgrade": ("agendaparse.matching.upgrade", "upgrade"),
     "interests": ("agendaparse.matching.interests", "link_declarations"),
     "renew_origins": ("agendaparse.models.context.origins", "renew_origins"),

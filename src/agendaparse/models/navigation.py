@@ -55,6 +55,14 @@ class SectionIndex:
             sections = [section for section in sections if section.first_page == page] or sections
         return self._section_in_order(record, sections)
 
+    def index_of(self, record: Paper) -> int | None:
+        """The index in the pack of the section that `section_of` finds."""
+        return self._indexes.get(id(self.section_of(record)))
+
+    @cached_property
+    def _indexes(self) -> Mapping[int, int]:
+        return {id(section): index for index, section in enumerate(self._pack.sections)}
+
     def is_in_later_pack(self, record: Paper) -> bool:
         """Whether a record is from the pack of a second meeting in its file, or may be."""
         start = self._later_packs.get(file_of(record))

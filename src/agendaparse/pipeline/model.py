@@ -15,6 +15,7 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.extractors.common.context import context_of
 from agendaparse.matching.exempt import with_exempt_flags
+from agendaparse.matching.exempt.doubt import FilePage, withheld_sections
 from agendaparse.model_reader.confidential import exempt_entries, is_withheld
 from agendaparse.model_reader.earlier import Answers, stray_answers
 from agendaparse.model_reader.ground.paper import Reading, ground_paper
@@ -101,7 +102,7 @@ def merge_model_reading(
 ) -> Stages:
     """Merge the model's reading into that of the rules. `parts` limits the papers that the model is asked about."""
     rules = _Rules.of(split, unchecked)
-    withheld = () if reader.selection.send_exempt else _withheld_pages(rules, reader.exempt_files)
+    withheld = () if reader.selection.send_exempt else _withheld_pages(rules, reader.withheld)
     exempt = set() if reader.selection.send_exempt else _exempt_blocks(rules)
 
     starts = _ask_for_starts(reader, rules, {*withheld, *(page for _, at, _ in exempt for page, _ in at if page)})
@@ -118,15 +119,17 @@ def merge_model_reading(
     return _merge(rules, answers, kinds.uses, (*starts.diagnostics, *unanswered, *kinds.diagnostics))
 
 
-def _withheld_pages(rules: _Rules, exempt_files: Collection[str]) -> set[int]:
-    """The pages of the papers that are confidential, or are under an item that may be exempt."""
-    if rules.pack.source.sha256 in exempt_files:
+def _withheld_pages(rules: _Rules, elsewhere: Collection[FilePage]) -> set[int]:
+    """The pages of the papers that are exempt or may be. `elsewhere` has those whose reason was not read here."""
+    given = {page for sha256, page in elsewhere if sha256 == rules.pack.source.sha256}
+    if None in given:
         return {page.number for page in rules.split.layout.pages}
     closed = possibly_closed_items(rules.unchecked.labelled.front.agenda)
-    pages: set[int] = set()
-    for paper, own in rules.papers():
+    doubtful = withheld_sections(rules.pack)
+    pages = set(filter(None, given))
+    for index, (paper, own) in enumerate(rules.papers()):
         item = rules.pack.item(number) if (number := own.sections[0].agenda_item) else None
-        if (item and (item.number, item.title) in closed) or is_withheld(own):
+        if (item and (item.number, item.title) in closed) or is_withheld(own) or index in doubtful:
             pages.update(page.number for page in paper.pages)
     return pages
 
@@ -240,7 +243,7 @@ def _ask_about_papers(
             continue
         is_confidential = any(page.number in withheld for page in paper.pages) or is_withheld(own)
         if is_confidential and not reader.selection.send_exempt:
-            message = "The paper is marked confidential or exempt, so it was not sent."
+            message = "The paper is confidential or exempt, or may be, so it was not sent."
             diagnostics.append(_diagnostic("model-withheld", message, section))
         else:
             wanted.append(question)

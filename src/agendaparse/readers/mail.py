@@ -41,10 +41,12 @@ class Mail:
     Attributes:
         attachments: Their files, without logos, invitations and signatures.
         texts: The text of each message that has one, as a web page if it is given both ways.
+        subjects: The subject of each message.
     """
 
     attachments: list[Source] = field(default_factory=list)
     texts: list[Source] = field(default_factory=list)
+    subjects: list[str] = field(default_factory=list)
 
 
 def is_mail(source: Source) -> bool:
@@ -71,6 +73,7 @@ def open_mail(source: Source) -> Mail:
 def _add_message(mail: Mail, message: MimePart, name: str) -> None:
     """Add the files and the text of a message. Pictures and files may cut its text into several parts."""
     place = len(mail.texts)
+    mail.subjects.append(_decoded(_headers(message).get("Subject", "")))
     unpacked = _unpack(mail, message)
     texts = group_pairs((kind, _END_OF_PAGE.sub("", text) if kind == "text/html" else text) for kind, text in unpacked)
     for kind, parts in reversed(texts.items()):
@@ -132,13 +135,22 @@ def _unflowed(text: str, *, delete_space: bool) -> str:
 
 
 def _file_name(part: Message) -> str:
-    """The name of an attachment without any folder. It may be raw UTF-8, or encoded like a subject: "=?utf-8?B?…?="."""
+    """The name of an attachment without any folder."""
+    return PureWindowsPath(_decoded(_headers(part).get_filename() or "")).name
+
+
+def _headers(part: Message) -> Message:
+    """The headers of a part, which may be raw UTF-8."""
     headers = Message()
     for header, value in part.raw_items():
         headers[header] = decode(value.encode("ascii", "surrogateescape")) or ""
-    name = headers.get_filename() or ""
+    return headers
+
+
+def _decoded(value: str) -> str:
+    """The text of a header on one line. It may be encoded: "=?utf-8?B?…?="."""
     try:
-        name = str(make_header(decode_header(name)))
+        value = str(make_header(decode_header(value)))
     except HeaderParseError, LookupError, ValueError:
-        name = name.encode("utf-8", "replace").decode()
-    return PureWindowsPath(" ".join(name.split())).name
+        value = value.encode("utf-8", "replace").decode()
+    return " ".join(value.split())

@@ -45,6 +45,12 @@ def test_a_field(form, label, closed, public):
         ("| Exempt: | Yes / No |", None),
         ("| Classification: | Open / Exempt |", None),
         ("| Road: | Private |", None),
+        ("| Access: | By a private lane |", None),
+        ("| Public access: | The path will be closed |", None),
+        ("| Access: | Private |", True),
+        ("IN CONFIDENCE", True),
+        ("This report and its appendices are not for publication.", True),
+        ("Yn rhinwedd paragraff(au) 14 Rhan 4 o Atodlen 12A o Ddeddf Llywodraeth Leol 1972.", True),
         ("", None),
     ],
 )

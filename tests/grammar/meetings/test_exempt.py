@@ -14,6 +14,13 @@ from agendaparse.grammar.meetings.exempt import find_exemption, group_heading
         ("Paragraph 14 of Schedule 12A", "Paragraph 14 of Schedule 12A"),
         ("Information :- England, Part 1 of Schedule 12A of the local Government Act 1972", "Part 1 of Schedule 12A of the local Government Act 1972"),
         ("(Paragraph 3, Schedule 12A)", "Paragraph 3, Schedule 12A"),
+        ("under paragraph(s) 6, 9 of Part 1 of Schedule 7A of the Local Government (Scotland) Act 1973.", "paragraph(s) 6, 9 of Part 1 of Schedule 7A of the Local Government (Scotland) Act 1973"),
+        ("in Schedule 7(A) to the Local Government (Scotland) Act 1973", "Schedule 7(A) to the Local Government (Scotland) Act 1973"),
+        ("under Part 1 of Schedule 6.", "Part 1 of Schedule 6"),
+        ("in Schedule 6 of the Local Government Act (Northern Ireland) 2014", "Schedule 6 of the Local Government Act (Northern Ireland) 2014"),
+        ("ym Mharagraff 12 ac 13 Rhan 4 o Atodlen 12A", "Mharagraff 12 ac 13 Rhan 4 o Atodlen 12A"),
+        ("under s.1(2) of the Public Bodies (Admission to Meetings) Act 1960", "s.1(2) of the Public Bodies (Admission to Meetings) Act 1960"),
+        ("Pay (Public Bodies (Admission to Meetings) Act 1960)", "Public Bodies (Admission to Meetings) Act 1960"),
     ],
 )  # fmt: skip
 def test_grounds(text: str, ground: str) -> None:
@@ -36,7 +43,9 @@ def test_marks(text: str) -> None:
 @pytest.mark.parametrize(
     "text",
     ["there were no exempt items", "Exemption Policy for street trading", "Minutes", "Appendix E – Exempt Information NO",
-     "Schedule 12 of the Act", "tax exempt organisations", ""],
+     "Schedule 12 of the Act", "tax exempt organisations", "", "Schedule 7A", "Paragraph 2 of Schedule 6",
+     "Part 1 of Schedule 6 of the Licensing Act", "Part 1 of Schedule 7A of the VAT Act",
+     "Public Questions (Public Bodies (Admission to Meetings) Act 1960)"],
 )  # fmt: skip
 def test_not_exempt(text: str) -> None:
     assert find_exemption(text) is None
@@ -55,6 +64,9 @@ def test_not_exempt(text: str) -> None:
         ("Key decisions", ("Key decisions", False)),
         ("EXEMPT ITEMS (For these items the meeting is expected NOT to be open)", ("EXEMPT ITEMS", True)),
         ("EXEMPT INFORMATION", ("EXEMPT INFORMATION", True)),
+        ("Items in Committee", ("Items in Committee", True)),
+        ("Items restricted under Part 1 of Schedule 6", ("Items restricted", True)),
+        ("Matters dealt with in Committee", None),
         ("Part of the budget", None),
         ("Minutes of the meeting", None),
         ("Exemption Policy", None),

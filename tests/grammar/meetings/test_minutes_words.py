@@ -3,7 +3,8 @@
 
 import pytest
 
-from agendaparse.grammar.meetings.exclusions import is_closed_title, mentions_exclusion
+from agendaparse.grammar.meetings.closings import mentions_exclusion
+from agendaparse.grammar.meetings.exclusions import is_closed_title
 from agendaparse.grammar.meetings.minutes_words import (
     CONCLUDED,
     DECLARATIONS_TITLE,

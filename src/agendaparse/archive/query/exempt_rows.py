@@ -1,7 +1,8 @@
 """Which rows of an archive are exempt.
 
-The stored flags are those of each file alone, and an earlier release stored none. So they are completed as a table is
-read: a paper is also exempt if another file closes its item, or has the exempt report that it is attached to.
+The stored flags are those of each file alone, and an earlier release stored fewer. So they are completed as a table is
+read: a paper is also exempt if another file closes its item, or has the report that it is attached to, and that is
+exempt or calls it so.
 """
 
 from collections import defaultdict
@@ -16,6 +17,8 @@ from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import stored_columns
+from agendaparse.matching.attachments import as_appendix
+from agendaparse.matching.exempt.appendices import ExemptAppendices, combined, exempt_appendices
 from agendaparse.matching.exempt.packs import with_exempt_sections
 from agendaparse.matching.exempt.papers import is_exempt_by_item
 from agendaparse.matching.names import ID_HASH_CHARS
@@ -43,15 +46,17 @@ class ExemptRows:
     def __init__(self, catalogue: Catalogue) -> None:
         """Read the flags of the files, and the sections of the items that may be exempt."""
         self._store = catalogue.store
-        files = stored_columns(catalogue, "files", "pack", "json", "exempt_paths", "appendix")
+        files = stored_columns(catalogue, "files", "pack", "json", "exempt_paths", "has_exempt_appendix", "appendix")
         files = files.filter(pc.field("json").is_valid())
         rows = {row["pack"][:ID_HASH_CHARS]: row for row in files.to_pylist()}
         self._json_names = {key: row["json"] for key, row in rows.items()}
-        self._older = {key for key, row in rows.items() if row["exempt_paths"] is None}
+        self._older = {key for key, row in rows.items() if None in (row["exempt_paths"], row["has_exempt_appendix"])}
+        self._may_name_appendix = {key for key, row in rows.items() if row["has_exempt_appendix"]} | self._older
         self._own_paths = {
             key: frozenset(row["exempt_paths"] or ()) for key, row in rows.items() if key not in self._older
         }
         self._paths: dict[str, frozenset[str]] = {}
+        self._appendices: dict[str, dict[int, ExemptAppendices]] = {}
 
         agenda = stored_columns(catalogue, "agenda_items", "id", "item_id", "exempt")
         self._closings = grouped(
@@ -60,7 +65,8 @@ class ExemptRows:
         sections = stored_columns(catalogue, "sections", "id", "pack", "kind", "item_id", "exempt")
         sections = sections.filter(pc.field("item_id").is_valid())
         sections = _with_kinds_as_filed(sections, files)
-        reports = sections.filter((pc.field("kind") == "report") & pc.coalesce(pc.field("exempt"), pc.scalar(True)))
+        may_close = pc.field("exempt") | is_in("pack", {rows[key]["pack"] for key in self._may_name_appendix})
+        reports = sections.filter((pc.field("kind") == "report") & pc.coalesce(may_close, pc.scalar(True)))
         doubtful = sections.filter(is_in("item_id", {*self._closings, *reports["item_id"].to_pylist()}))
         self._by_item = grouped(doubtful.to_pylist(), "item_id")
         self._unflagged: dict[str, list[Row]] = defaultdict(list)  # by pack: the sections that another file may close
@@ -92,14 +98,6 @@ class ExemptRows:
         """Whether anything in some packs is exempt."""
         return any(self._paths_of(pack[:ID_HASH_CHARS]) for pack in packs)
 
-    def files_closed_by_others(self, pack: str) -> frozenset[str]:
-        """The hashes of a pack and of the files inside it, if another file makes any of it exempt; else none."""
-        key = pack[:ID_HASH_CHARS]
-        if self._paths_of(key) == self._paths_alone(key):
-            return frozenset()
-        enclosed = self._store.read_pack(self._json_names[key]).source.files
-        return frozenset({pack, *(file.sha256 for file in enclosed)})
-
     def completed(self, rows: pa.Table) -> pa.Table:
         """Fill the column `exempt` of some rows."""
         return with_column(rows, "exempt", pa.chunked_array([list(map(self.has, rows["id"].to_pylist()))], pa.bool_()))
@@ -109,6 +107,10 @@ class ExemptRows:
         pack = self._store.read_pack(json_name)
         by_item = self._exempt_by_item(pack.source.sha256[:ID_HASH_CHARS])
         return with_exempt_sections(pack, by_item) if by_item else pack
+
+    def load_pack(self, pack: str) -> AgendaPack:
+        """Load a stored result by the hash of its file."""
+        return self.load(self._json_names[pack[:ID_HASH_CHARS]])
 
     def _paths_of(self, key: str) -> frozenset[str]:
         if key not in self._paths:
@@ -126,14 +128,36 @@ class ExemptRows:
     def _exempt_by_item(self, key: str) -> set[int]:
         """The indexes of the sections of a pack that are exempt because of their item."""
         return {
-            int(section["id"].rpartition("/")[2])
+            _index(section["id"])
             for section in self._unflagged.get(key, ())
             if is_exempt_by_item(
                 section["kind"],
                 is_closed=section["item_id"] in self._closings,
                 has_exempt_report=any(map(self._is_exempt_report, self._by_item[section["item_id"]])),
             )
+            or self._is_exempt_appendix(section)
         }
+
+    def _is_exempt_appendix(self, section: Row) -> bool:
+        """Whether a report of its item, in another file, calls a paper exempt."""
+        key = _key(section["id"])
+        reports = (
+            row for row in self._by_item[section["item_id"]] if row["kind"] == "report" and _key(row["id"]) != key
+        )
+        named = combined(
+            [found for row in reports if (found := self._appendices_of(_key(row["id"])).get(_index(row["id"])))]
+        )
+        if named == ExemptAppendices():
+            return False
+        pack = self._store.read_pack(self._json_names[key])
+        own = pack.sections[_index(section["id"])]
+        return named.closes(pack, as_appendix(own) if section["kind"] == "appendix" else own)
+
+    def _appendices_of(self, key: str) -> dict[int, ExemptAppendices]:
+        if key in self._may_name_appendix and key not in self._appendices:
+            pack = self._store.read_pack(self._json_names[key])
+            self._appendices[key] = exempt_appendices(pack)
+        return self._appendices.get(key, {})
 
     def _is_exempt_report(self, section: Row) -> bool:
         key, _, path = section["id"].partition("/")
@@ -149,3 +173,7 @@ def _with_kinds_as_filed(sections: pa.Table, files: pa.Table) -> pa.Table:
 
 def _key(row_id: str) -> str:
     return row_id.partition("/")[0]
+
+
+def _index(section_id: str) -> int:
+    return int(section_id.rpartition("/")[2])

@@ -19,6 +19,7 @@ from agendaparse.archive.storage.manifest import (
 )
 from agendaparse.archive.storage.migrations import read_part, upgrade
 from agendaparse.archive.storage.recovery import write_record
+from agendaparse.matching.exempt.appendices import exempt_appendices
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
 from agendaparse.tabular.definitions.schema import TABLES
@@ -74,7 +75,8 @@ def write_chunk(
         for name, rows in rows_of(pack, context).items():
             pending[name] += rows
         _convert(pending, parts, _BATCH_ROWS)
-        kept.append(row | file_columns(pack, context, row.get("name")) | {"exempt_paths": exempt_paths(pack)})
+        exempt = {"exempt_paths": exempt_paths(pack), "has_exempt_appendix": bool(exempt_appendices(pack))}
+        kept.append(row | file_columns(pack, context, row.get("name")) | exempt)
     _convert(pending, parts, 1)
     if not kept:
         return lost

@@ -5,11 +5,22 @@ from dataclasses import dataclass
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.phrases import Phrases, words_of
+from agendaparse.grammar.privacy.grounds import GROUND, cited_ground
+from agendaparse.grammar.privacy.marks import has_mark
+from agendaparse.grammar.privacy.words import (
+    IN_PRIVATE,
+    MARK,
+    NOT_FOR_PUBLICATION,
+    NOT_PUBLIC,
+    NOUNS_AFTER_IN,
+    PRIVATE,
+    PRIVATE_WORDS,
+    has_privacy_word,
+)
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
 from agendaparse.grammar.sentences import sentences
-from agendaparse.grammar.text import contains_any
 
-_BUSINESS = "item business agenda session matter report eitemau materion"
+_BUSINESS = "item business agenda session matter report eitemau materion sesiwn"
 _TAKEN = (  # "Items which the Committee may wish to consider in private"
     "item business matter which that the committee council may wish are is likely to be consider considered discussed"
     " taken dealt with in present"
@@ -17,20 +28,22 @@ _TAKEN = (  # "Items which the Committee may wish to consider in private"
 GROUP_HEADINGS: tuple[tuple[bool, str, str, str], ...] = (
     (False, f"unrestricted unclassified open available public agored cyhoeddus|{_BUSINESS}", f"press {_TAKEN}", "and"),
     (False, f"non|exempt restricted|{_BUSINESS}", "", ""),
-    (True, "exempt restricted confidential confidence private closed eithriedig esempt cyfrinachol heithrio"
-     f"|{_BUSINESS} information section gwybodaeth", f"or and wedi i u {_TAKEN}", ""),
+    (True, f"{' '.join(PRIVATE_WORDS)} confidence heithrio|{_BUSINESS} information section gwybodaeth",
+     f"or and wedi i u {_TAKEN}", ""),
     (True, "exclude exclusion excluded absence|press public", f"agenda motion of and from during for {_TAKEN}", ""),
-    (True, "in|confidence private camera", _TAKEN, ""),
+    (True, f"in|{' '.join(NOUNS_AFTER_IN)}", _TAKEN, ""),
+    (True, "in|committee", "item business to be taken", ""),  # not "Matters dealt with in Committee"
     (False, "key|decision", "non", ""),
     (False, "for|other matter item report|decision information discussion noting consideration monitoring", "", ""),
     (False, "for|other matter item report|recommendation", "to", "to"),
 )  # fmt: skip
 """Rows for `Phrases`, whose meaning is whether the items under the heading are exempt."""
 
-_CLOSED_WORD = (
-    r"(?<!un|non[-\ ]?)(?:exempt\b|private|confidential|closed|restricted|exclu(?:ded|sion)"
-    r"|not\s+(?:open|for\s+publication)|in\s+(?:camera|confidence)|(?:without|absence\s+of)\s+(?:the\s+)?(?:press|public))"
-)
+_CLOSED_WORD = rf"""
+    (?<!un|non[-\ ]?)
+    (?: {PRIVATE}\b | {IN_PRIVATE} | {NOT_FOR_PUBLICATION} | exclu(?:ded|sion) | not\s+open
+      | (?:without|absence\s+of) \s+ (?:the\s+)? (?:press|public) )
+"""
 _PART_OF = regex.compile(
     rf"""
     (?P<kind>part|section) \s+ (?P<number>[1-4]|i{{1,3}}|iv|[a-d]|one|two|three|four)    # Part II
@@ -41,7 +54,7 @@ _PART_OF = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ITEMS = regex.compile(r"(?<=items?)\s+\d+(?:\s*(?:[-–,&]|to|and)\s*\d+)*", regex.IGNORECASE)
-_CLOSED = regex.compile(_CLOSED_WORD, regex.IGNORECASE)
+_CLOSED = regex.compile(_CLOSED_WORD, regex.IX)
 _OPEN = regex.compile(
     r"""
     \b (?: open | public | information | decision | discussion | noting   # "Items for decision"
@@ -50,29 +63,15 @@ _OPEN = regex.compile(
     """,
     regex.IX,
 )
-_PARAGRAPHS = r"paragraphs?\s*(?:no\.?\s*)?\(?\d{1,2}[a-z]?\)?(?:\s*(?:,|;|&|and|or|to|-|–)\s*\(?\d{1,2}[a-z]?\)?)*"
-_SCHEDULE = r"schedule\s*12\s*a"
-_ACT = (
-    r"(?:\s*(?:,|of|to)?\s*(?:the\s+)?local\s+government\s+(?:\(access\s+to\s+information\)\s+)?act"
-    r",?\s*(?:1972|1985)?(?:\s*\(as\s+amended\))?)?"
-)
-_PART = r"(?:,?\s*(?:of\s+)?part\s+(?:[1-7]|i{1,3}v?)(?:\s+(?:of|to))?)?"
-_GROUND = regex.compile(
-    rf"""
-      {_PARAGRAPHS}{_PART} \s*(?:,|of|to|in|under)?\s* (?:the\s+)?(?:new\s+|revised\s+)?     # paragraph 3 of Part 1 of
-      {_SCHEDULE}{_ACT}                                                                     # ... Schedule 12A
-    | (?:part\s+(?:[1-7]|i{{1,3}})\s+(?:of|to)\s+(?:the\s+)?)? {_SCHEDULE}{_ACT}            # Part 1 of Schedule 12A
-      (?:\s*(?:[,:–\-(]|under|by\s+virtue\s+of)?\s*{_PARAGRAPHS}\)?)?                       # ... (paragraph 3)
-    | paragraff(?:au)?\s+\d{{1,2}}(?:\s*(?:,|a|ac)\s*\d{{1,2}})*.{{0,40}}?atodlen\s+12a     # paragraff 14 o Atodlen 12A
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
+_UNDER_GROUND = regex.compile(  # "Items restricted in accordance with Part 1 of Schedule 6"
+    rf"\s (?:under|in\saccordance\swith|in\sterms\sof|by\svirtue\sof) \s (?:section\s\d+,?\s)? {GROUND} $", regex.IX
 )
 _MARK = regex.compile(
     rf"""
-      \b(?: not\s+for\s+publication | ddim\s+i'?w\s+gyhoeddi | (?:wholly|partly|part|fully)[\s\-]exempt
+      \b(?: {NOT_FOR_PUBLICATION} | (?:wholly|partly|part|fully)[\s\-]exempt
           | exempt\s+(?:report|{APPENDIX}|{APPENDICES}|information|item)                    # Exempt appendix
           | part\s+(?:2|ii)\s+(?:report|item|exempt) )\b                                    # Part II report
-    | ^\s*\(?(?:exempt|confidential|restricted|part\s+(?:2|ii|b)|eithriedig|cyfrinachol)\)?\s*[.:]?\s*$ # the word alone
+    | ^\s*\(?(?:{MARK}|part\s+(?:2|ii|b))\)?\s*[.:]?\s*$                                    # the mark alone
     | \((?:exempt|confidential|restricted|part\s+(?:2|ii))\)                                # Staffing (Exempt)
     | [-–—:]\s*(?:exempt|confidential)\s*$                                                  # Staffing - Exempt
     """,
@@ -88,9 +87,11 @@ _DENIED = regex.compile(
 )
 _BRACKET = regex.compile(r"[(\[][^()\[\]]*(?:\([^()]*\)[^()\[\]]*)*[)\]]")
 _MARKED = regex.compile(
-    r"""
-    [(\[] \s* (?:(?:wholly|partly|part|fully|contains?|likely\s+to\s+be)\s+)*             # (Partly exempt, paragraph 3)
-    (?:exempt|confidential|restricted|not\s+for\s+publication|part\s+(?:2|ii|b))\b [^()\[\]]{0,90} [)\]]
+    rf"""
+    [(\[] \s*
+    (?: (?P<certain> (?:(?:wholly|partly|part|fully|contains?|likely\s+to\s+be)\s+)+ {NOT_PUBLIC}  # (Partly exempt)
+                   | part\s+(?:2|ii|b) )
+      | {NOT_PUBLIC} | {NOT_FOR_PUBLICATION} ) \b [^()\[\]]{{0,90}} [)\]]                     # (Exempt, paragraph 3)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -124,16 +125,12 @@ class Ground:
 
 def find_exemption(text: str) -> Ground | None:
     """Find the ground or the mark of an exemption; a statement that nothing is exempt is none."""
-    if "12" not in text and not contains_any(text.lower(), _CUES):
+    if printed := cited_ground(text):
+        return Ground(" ".join(printed.split()), printed)
+    if not has_privacy_word(text) and "part" not in text.lower():
         return None
-    match = _GROUND.search(text)
-    if match is not None:
-        return Ground(" ".join(match.group().split()), match.group())
     match = _MARK.search(text)
     return None if match is None or _DENIED.search(text) else Ground("", match.group().strip())
-
-
-_CUES = ("exempt", "confidential", "restricted", "publication", "part", "eithriedig", "cyfrinachol", "gyhoeddi")
 
 
 def group_heading(text: str) -> tuple[str, bool] | None:
@@ -143,13 +140,13 @@ def group_heading(text: str) -> tuple[str, bool] | None:
         text: One line or heading.
 
     Returns:
-        The heading as printed, without a note in brackets after it, and whether its items are exempt; None
+        The heading as printed, without a ground or a note in brackets after it, and whether its items are exempt; None
         where the text is no such heading.
     """
     heading = " ".join(text.split()).strip(" .:*")
     if not 3 < len(heading) < _MAX_GROUP_CHARS:
         return None
-    without_note = _NOTE.sub("", heading).strip(" .:-–") or heading
+    without_note = _NOTE.sub("", _UNDER_GROUND.sub("", heading)).strip(" .:-–") or heading
     exempt = _GROUPS.read(words_of(_ITEMS.sub("", without_note)))
     if exempt is False and _CLOSED.search(heading[len(without_note) :]):  # "Key decisions (exempt)"
         exempt = True
@@ -170,7 +167,7 @@ def find_ground(text: str) -> Ground | None:
     """
     found = find_exemption(text)
     marked = _MARKED.search(text)
-    if marked is not None and (found is None or not found.text):
+    if marked is not None and (marked["certain"] or has_mark(marked.group())) and (found is None or not found.text):
         words = marked.group()[1:-1].strip()
         return Ground(words if any(c.isdecimal() for c in words) else "", marked.group())
     if found is None:

@@ -8,6 +8,7 @@ from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, DECIDING_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.titles import CHAIR, CLLR, VICE
 from agendaparse.grammar.numbers.pages import RANGE_WORDS
+from agendaparse.grammar.privacy.words import IN_PRIVATE, NOT_PUBLIC, PRIVATE
 from agendaparse.grammar.text import contains_any
 
 NAME_ENDING = rf"(?:{ANY_BODY_NOUN}|Court|Cabinet\sMember)"
@@ -53,13 +54,14 @@ OTHER_BUSINESS_TITLE: regex.Pattern[str] = regex.compile(
 """The whole title of the item for other business: "AOB", "A.O.C.B."."""
 
 GROUP_HEADING: regex.Pattern[str] = regex.compile(
-    r"""
-      (?:(?:un)?restricted|exempt|confidential|open|closed|public|private|part\s+(?:[12AB]|I{1,2}|one|two))\s*
+    rf"""
+      (?:{PRIVATE}|unrestricted|open|public|part\s+(?:[12AB]|I{{1,2}}|one|two))\s*
       (?:items?|business|session|matters|section|agenda|part)?
       \s*(?:$|[-–—:(]|\(?during\b)                                          # Exempt Items
-    | part\s+(?:[12ABC]|I{1,3}|one|two)\b.*                                 # Part II Minutes
+    | part\s+(?:[12ABC]|I{{1,3}}|one|two)\b.*                                 # Part II Minutes
     | (?:items?|matters|business|reports)\s+
-      (?:for|to\s+be|which|considered|taken|referred|requiring|exempt|from)\b.*     # Items for Decision
+      (?:for|to\s+be|which|considered|taken|referred|requiring|from|{NOT_PUBLIC})\b.*     # Items for Decision
+    | (?:(?:items?|matters|business)\s+)? (?:{IN_PRIVATE}|in\s+committee) \W*$      # Items in Committee
     | (?:key|non-?key|executive|other|urgent|procedural|ordinary|routine|delegated)\s+
       (?:decisions?|matters|business|items)(?:\s.*)?                        # Key Decisions
     | (?:resolved|recommended)\s+items | recommendations\s+to\s+.*          # Recommendations to Council

@@ -1,61 +1,44 @@
 """Read the markings that say whether a paper is exempt from publication: True for exempt, False for public."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import pairwise, starmap
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.phrases import Phrases, words_of
+from agendaparse.grammar.privacy.appendices import marks_only_appendices
+from agendaparse.grammar.privacy.grounds import BY_VIRTUE_OF, GROUND
+from agendaparse.grammar.privacy.marks import MAX_MARK_CHARS, has_mark, is_answered_no, marks_name
+from agendaparse.grammar.privacy.words import (
+    CONFIDENTIAL,
+    MARK,
+    NOT_FOR_PUBLICATION,
+    PAPER_NOUN,
+    PRIVATE,
+    PRIVATE_SESSION,
+)
 from agendaparse.grammar.reports.answers import is_option, parse_yes_no, ticked_option
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, SECOND_PART
 from agendaparse.grammar.reports.labels import field_of_label, is_release_status
 from agendaparse.grammar.reports.nil_values import NOTHING, is_nil_value
-from agendaparse.grammar.text import letters_of
 
 TITLE_BLOCKS = 25  # at the start of a paper, any of which may be its marking
-MAX_MARK_CHARS = 400  # a marking may give its ground
 TOP_BLOCKS = 3  # of any page, which can be a protective marking
 MAX_TITLE_WORDS = 12
 
-_MARK = r"""
-    (?: (?:strictly|highly|commercial(?:ly)?\ in|private\ (?:and|&)|official[\s:–-]+) \s* )?
-    (?: confidential | confidence | exempt | restricted | sensitive | private | in[\ -]camera
-      | closed\ (?:session|meeting) (?=\ minutes)
-      | public[\ -]excluded | part\ (?:2|ii|two) \W+ (?:exempt|confidential|private|closed)
-      | cyfrinachol | eithriedig )
-"""
-_NOT_FOR_PUBLICATION = r"not\ for\ (?:publication|public\ (?:release|circulation|disclosure)) | ddim\ i.w\ [gc]yhoeddi"
+_MARK = rf"(?: {MARK} | {PRIVATE_SESSION} (?=\ minutes) | {SECOND_PART} \W+ {PRIVATE} )"
 _MARKING = regex.compile(
     rf"""
     \W* (?:
-        (?: (?:this\ (?:report|paper|document|appendix)\ is | part\ \w+ | {_MARK}) \W+ )?
-        (?:{_NOT_FOR_PUBLICATION}) \b .*                                        # Not for publication by virtue of ...
-      | by\ virtue\ of\ paragraph [^.]{{1,60}} schedule\ 12\ ?a \b              # By virtue of paragraph(s) 3 ...
-        (?: \ (?:of|to)\ the\ local\ government\ act [^.,]{{0,30}} )? \W*
-      | (?: (?:classification|status|access(?:\ level)?|open\W+(?:or\ )?exempt | this\ \w+\ is) \W+ (?:fully\ )? )?
+        (?: (?:this\ {PAPER_NOUN}\ is | part\ \w+ | {_MARK}) \W+ )?
+        {NOT_FOR_PUBLICATION} \b .*                                             # Not for publication by virtue of ...
+      | (?: {BY_VIRTUE_OF} | exempt\ information\ (?:as\ \w+\ in|under) ) \s    # By virtue of paragraph(s) 3 ...
+        {GROUND} [^.,]{{0,30}} \W*
+      | (?: (?:classification|status|access(?:\ level)?|open\W+(?:or\ )?exempt | this\ \w+\ is) \W+ )?
         {_MARK}                                                                 # Classification: Exempt
-        (?: \W+ (?:minutes?|report|appendix|annex|paper|document|information|draft) (?:\ \w{{1,2}})? )?  # Exempt paper
+        (?: \W+ (?:(?!{APPENDICES}){PAPER_NOUN}|information(?!\.)|draft) (?:\ \w{{1,2}})? )?            # Exempt paper
         (?: \W* | (?!-\w) \s*[:(–—-] .*
           | \ (?:by\ virtue|under|minutes\ of|from\ publication|(?<=report\ )(?:to|of)) \b .* )  # Exempt under ...
     )
-    """,
-    regex.IX,
-)
-_WORD = r"(?<!non[\ -]|not\ ) \b (?:confidential|exempt) \b"
-_WORD_AND_NEXT = regex.compile(rf"{_WORD} \W+ \w+", regex.IX)
-_SUBJECT = rf"""
-      confidential (?: [\ /(),]+ (?!(?:on|of|to|for|in|about|under|report|minutes|{APPENDIX})\b) \w+ ){{1,3}}
-      \)? \ (?:polic(?:y|ies)|procedures?|code|guidance) \b                     # Confidential Reporting Policy
-    | exempt ['’"”]? \ (?:(?:and\ )?supported\ )?
-      (?:accommodation|housing|dwellings|vehicles|charit(?:y|ies)|supplies) \b  # Exempt Accommodation
-    | exempt \ from \ (?! publication | disclosure | (?:the\ )?(?:press|public) )  # Vehicles Exempt from Charges
-    | (?<=\b(?:vat|tax)[\ -]) exempt
-"""
-_MARK_IN_TITLE = regex.compile(  # Sending cannot be undone, so the word is a mark unless its subject is a known one
-    rf"""
-      {_NOT_FOR_PUBLICATION}
-    | (?!{_SUBJECT}) {_WORD}                                                # Exempt Legal Advice
-    | \b (?:strictly|highly|commercially|private\ (?:and|&)) \ confidential  # Strictly Confidential Pay Policy
-    | {_WORD} (?-i: (?<=\p{{Lu}}) \ \p{{L}}\p{{Ll}} )                       # EXEMPT Housing Land Sale
     """,
     regex.IX,
 )
@@ -64,18 +47,18 @@ _PART_2_PAPER = regex.compile(  # "Part 2 Appendix A - Bids"
 )
 _PART_2_OF_APPENDIX = regex.compile(rf"{APPENDIX} (?:\ \w{{1,3}})? [\s:(–—-]+ {SECOND_PART} \W*", regex.IX)
 _PART_2 = regex.compile(SECOND_PART, regex.IGNORECASE)
-_JOINER = regex.compile(r"_|(?<=\S)-(?=\S)")  # between the words of a file's name
-_AFTER_TITLE = regex.compile(rf"(?:\(|\s[–—-]\s) (?:confidential|exempt|{_NOT_FOR_PUBLICATION}) \)?$", regex.IX)
+_AFTER_TITLE = regex.compile(rf"(?:\(|\s[–—-]\s) (?:{MARK}|(?:in\s)?{PRIVATE_SESSION}) \)?$", regex.IX)
 _APPENDIX = rf"(?:the\ )?(?:{APPENDIX}|{APPENDICES})\b[^.]{{0,20}}"
-_IS_EXEMPT = r"""\ (?:is|are|contains?)\ (?:\w+ly\ )?
-    (?:confidential|exempt(?!\ from\ (?!publi|disclos))|not\ for\ publication)\b"""
+_IS_EXEMPT = rf"""\ (?:is|are|contains?)\ (?:\w+ly\ )?
+    (?: {CONFIDENTIAL} | (?<!contains?\ ) {MARK} (?!\ to\b) ) \b (?!\ from\ (?!publi|disclos))"""
+_AND_APPENDICES = rf"(?:\ and\ (?:its\ )?{_APPENDIX})?"
 _EXEMPT_APPENDIX = regex.compile(_APPENDIX + _IS_EXEMPT, regex.IX)
 _STATEMENT = regex.compile(  # "This report is exempt", "Appendix 2 to this report is confidential"
-    rf"(?:(?:parts?|{_APPENDIX})\ (?:to|of)\ )?(?:this|these)\ (?:report|paper|document|minutes|appendix){_IS_EXEMPT}",
+    rf"(?:(?:parts?|{_APPENDIX})\ (?:to|of)\ )?(?:this|these)\ {PAPER_NOUN}{_AND_APPENDICES}{_IS_EXEMPT}",
     regex.IX,
 )
-_CLOSED = rf"""{_NOT_FOR_PUBLICATION} | exempt(?:ion)?(?!\ from\ call) | confidential(?:ity)? | restricted | private
-    | closed | sensitive | cyfrinachol | eithriedig | part\ (?:2|ii|two)(?=\W*$|\ ?/)"""
+_CLOSED = rf"""(?!exempt\w*\ from\ call) (?: {NOT_FOR_PUBLICATION} | {PRIVATE} | exemption | confidentiality | sensitive
+    | in\ confidence | part\ (?:2|ii|two)(?=\W*$|\ ?/) )"""
 _OPEN = r"""open | public(?:ly)? | unrestricted | (?:for|general)\ (?:publication|release) | cyhoeddus | agored
     | part\ (?:1|i|one)(?=\W*$|\ ?/)"""
 _ACCESS = regex.compile(
@@ -119,12 +102,15 @@ _OTHER_LABEL_WORDS = """a an and any appendices appendix are be business closed 
     from fully ground in include information is it item not of or paper paragraph part partly reason report session
     statement status the there this to will"""
 _LABELS = Phrases([(True, _LABEL_WORDS, _OTHER_LABEL_WORDS, "(")], _LABEL_WORDS)
-# A sentence, a numbered item, a question on a form, or the heading of the items that an open paper only lists.
 _NOT_A_TITLE = regex.compile(
-    r"^\W*\d|[.?]$|\b(?:items?|business|matters?|exclusion|open|public|from call.in)\b", regex.I
+    rf"""
+      ^\W*\d | [.?]$ | :\s* (?!{CONFIDENTIAL}) \w+ $                    # a numbered item, a sentence, "Road: Private"
+    | ^{PRIVATE_SESSION}$ | \b(?:items?|business|matters?|exclusion)\b  # the heading of what an open paper only lists
+    | \b(?:open|public(?![\ -]excluded)|from\ call.in)\b
+    """,
+    regex.IX,
 )
-_ANSWERED_NO = regex.compile(r"[:?–—-]\s*(?:no|none|n/a|not applicable)\b\W*$", regex.IGNORECASE)
-_PRIVATE_PACK = regex.compile(r"\((?:private|restricted)\b", regex.IGNORECASE)
+_ACCESS_TO_PLACE = regex.compile(r"(?:public )?access\W*", regex.IGNORECASE)
 
 
 def read_access(text: str) -> bool | None:
@@ -155,9 +141,18 @@ def _question_in(label: str) -> str:
     return _END_OF_QUESTION.split(label, maxsplit=1)[0].rstrip()
 
 
+def is_access_to_place(label: str, value: str) -> bool:
+    """Whether a field is about a site, and not about who may read the paper: "Access: By a private lane"."""
+    if not _ACCESS_TO_PLACE.fullmatch(label):
+        return False
+    return not (is_release_status(value) or has_mark(value) or is_option(value))
+
+
 def read_marked_field(label: str, value: str) -> bool | None:
     """Read a field of a form. A yes or no takes its meaning from the label: "Exempt: No", "For publication: No"."""
     if not is_access_label(label) or _UNANSWERED.fullmatch(value):
+        return None
+    if is_access_to_place(label, value):
         return None
     asked = _sides(_question_in(label))
     stated = read_access(value)
@@ -220,21 +215,10 @@ def withholds_appendix(text: str) -> bool:
     return _EXEMPT_APPENDIX.match(text) is not None
 
 
-def marks_name(name: str, printed: Iterable[str]) -> bool:
-    """Whether the name of a paper or a file has a marking. `printed` is its text.
-
-    A known subject has one only if it was added: "Exempt Housing Sale.pdf", for a paper called "Housing Sale".
-    """
-    name = _JOINER.sub(" ", name)
-    if _MARK_IN_TITLE.search(name):
-        return True
-    words = _WORD_AND_NEXT.search(name)
-    return words is not None and letters_of(words[0]) not in letters_of(" ".join(printed))
-
-
-def is_private_file(title: str, printed: Iterable[str]) -> bool:
-    """Whether the title in a file's properties marks all of it: "(Private Pack)Agenda Document for Cabinet"."""
-    return _PRIVATE_PACK.match(title) is not None or marks_name(title, printed)
+def marks_margin(text: str) -> bool:
+    """Whether a running head, a footer or a watermark has a mark, perhaps beside other words."""
+    stated = next(read_markings([text]))
+    return has_mark(text) and not marks_only_appendices(text) if stated is None else stated
 
 
 def may_be_marked(lines: Sequence[str], printed: Sequence[str] = ()) -> bool:
@@ -248,7 +232,7 @@ def _is_doubtful(line: str, printed: Sequence[str]) -> bool:
     is_marked = (
         is_marking(line) or is_marking(" - ".join(line.rsplit("-", 1))) or (is_title and marks_name(line, printed))
     )
-    return is_marked and _ANSWERED_NO.search(line) is None
+    return is_marked and not is_answered_no(line)
 
 
 def names_part_2(group: str) -> bool:

@@ -1,9 +1,10 @@
 """Set the flags of records, and find those that the user has corrected."""
 
-from collections.abc import Iterator
+from collections.abc import Sequence
 from operator import is_
+from typing import NamedTuple
 
-from agendaparse.models import AgendaPack, MinuteItem, MinuteParagraph, Resolution, Section, SectionBlock, Table
+from agendaparse.models import AgendaPack, MinuteItem, MinuteParagraph, Report, Resolution, Section, SectionBlock, Table
 from agendaparse.models.common import Model
 
 type Flagged = Section | SectionBlock | Table | MinuteItem | MinuteParagraph | Resolution
@@ -35,23 +36,36 @@ def flagged[R: Flagged](record: R, exempt: bool) -> R:
     return with_values(record, exempt=exempt, **parts)
 
 
-def corrected_records(pack: AgendaPack) -> set[int]:
-    """The identities of the sections and minutes whose flag the user has set, or which the user added as exempt."""
+class Corrected(NamedTuple):
+    """The indexes of the records whose flag the user has set, or which the user added as exempt.
+
+    `minutes` has those of the items in each set of minutes.
+    """
+
+    sections: set[int]
+    reports: set[int]
+    minutes: list[set[int]]
+
+
+def corrected_records(pack: AgendaPack) -> Corrected:
+    """Find the records whose flag no rule may change."""
+    return Corrected(
+        sections=_corrected(pack, "sections", pack.sections),
+        reports=_corrected(pack, "reports", pack.reports),
+        minutes=[_corrected(pack, f"minutes[{index}].items", own.items) for index, own in enumerate(pack.minutes)],
+    )
+
+
+def _corrected(pack: AgendaPack, path: str, records: Sequence[Section | Report | MinuteItem]) -> set[int]:
     found = set()
     for correction in pack.corrections:
         if correction.action == "add" or correction.path.endswith(".exempt"):
             wanted = correction.path.removesuffix(".exempt")
-            for path, record in _records(pack):
+            for index, record in enumerate(records):
                 if pack.source.files:  # the path may be that in the record's own file
                     is_named = path.split("[")[0] == wanted.split("[")[0] and record.where[:1] == correction.where[:1]
                 else:
-                    is_named = path == wanted
+                    is_named = f"{path}[{index}]" == wanted
                 if is_named and (correction.action == "correct" or record.exempt):
-                    found.add(id(record))
+                    found.add(index)
     return found
-
-
-def _records(pack: AgendaPack) -> Iterator[tuple[str, Section | MinuteItem]]:
-    yield from ((f"sections[{index}]", section) for index, section in enumerate(pack.sections))
-    for paper, minutes in enumerate(pack.minutes):
-        yield from ((f"minutes[{paper}].items[{index}]", item) for index, item in enumerate(minutes.items))

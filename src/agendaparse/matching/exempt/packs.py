@@ -1,19 +1,20 @@
 """Set the flags of a whole pack, from those of its sections down."""
 
-from collections.abc import Container, Sequence
-from typing import Final
+from collections.abc import Container, Iterable, Sequence
 
-from agendaparse.matching.exempt.flags import corrected_records, flagged, with_values
+from agendaparse.matching.exempt.flags import Flagged, corrected_records, flagged, with_values
 from agendaparse.matching.exempt.papers import exempt_sections
-from agendaparse.models import AgendaPack, MinuteItem, Minutes, Report, Section
+from agendaparse.models import AgendaPack, Report, Section
 from agendaparse.models.navigation import Paper, SectionIndex
 from agendaparse.utils.grouping import group_by
 
-_PAPERS: Final = ("minutes", "reports", "rag_tables", "work_plans")
 
+def with_exempt_flags(pack: AgendaPack) -> AgendaPack:
+    """Return a pack in which all that is private is flagged.
 
-def flag_pack(pack: AgendaPack) -> AgendaPack:
-    """Apply every rule to a pack. Call it through `with_exempt_flags`."""
+    No flag is cleared, because a merged pack or a model's reading may have lost the reason for it. A flag that the
+    user has corrected is not set.
+    """
     corrected = corrected_records(pack)
     index = SectionIndex(pack)
     exempt = exempt_sections(pack, index, corrected)
@@ -21,25 +22,31 @@ def flag_pack(pack: AgendaPack) -> AgendaPack:
     def is_exempt(paper: Paper) -> bool:
         if paper.in_exempt_section or (isinstance(paper, Report) and paper.exempt and not pack.sections):
             return True
-        section = index.section_of(paper) if exempt else None  # the search is slow
-        return id(section) in exempt if section else bool(exempt)  # it may be from any section
+        at = index.index_of(paper) if exempt else None  # the search is slow
+        return bool(exempt) if at is None else at in exempt  # it may be from any section
 
     def placed[P: Paper](papers: Sequence[P]) -> tuple[P, ...]:
         return tuple(with_values(paper, in_exempt_section=is_exempt(paper)) for paper in papers)
 
     minutes = placed(pack.minutes)
-    sections: Sequence[Section] = pack.sections
+    sections = list(pack.sections)
     if minutes:  # other papers load no rules for minutes
-        from agendaparse.matching.exempt.blocks import with_exempt_blocks
+        from agendaparse.matching.exempt.blocks import prints_rest_of, with_exempt_blocks
         from agendaparse.matching.exempt.minutes import with_exempt_items
 
-        minutes = tuple(with_exempt_items(paper, corrected) for paper in minutes)
-        starts = list(zip(minutes, map(index.section_of, pack.minutes), strict=True))
-        sections = tuple(with_exempt_blocks(section, starts) for section in sections)
-    sections = tuple(
-        flagged(section, True) if id(parsed) in exempt else section
-        for section, parsed in zip(sections, pack.sections, strict=True)
-    )
+        printed_in = [
+            [at for at, section in enumerate(sections) if at == start or prints_rest_of(section, paper)]
+            for paper, start in zip(minutes, map(index.index_of, pack.minutes), strict=True)
+        ]
+        minutes = tuple(
+            with_exempt_items(paper, own, [block for at in places for block in sections[at].blocks])
+            for paper, own, places in zip(minutes, corrected.minutes, printed_in, strict=True)
+        )
+        for paper, places in zip(minutes, printed_in, strict=True):
+            for at in places:
+                sections[at] = with_exempt_blocks(sections[at], paper.items)
+    for at in exempt:
+        sections[at] = flagged(sections[at], True)
     by_item = group_by(sections, lambda section: section.agenda_item)
     return with_values(
         pack,
@@ -47,7 +54,7 @@ def flag_pack(pack: AgendaPack) -> AgendaPack:
         reports=tuple(_with_exempt_tables(report, by_item[report.agenda_item]) for report in placed(pack.reports)),
         rag_tables=placed(pack.rag_tables),
         work_plans=placed(pack.work_plans),
-        sections=sections,
+        sections=tuple(sections),
     )
 
 
@@ -65,30 +72,32 @@ def _with_exempt_tables(report: Report, own: Sequence[Section]) -> Report:
     return with_values(report, tables=tables)
 
 
-def with_exempt_sections(pack: AgendaPack, indexes: Container[int]) -> AgendaPack:
+def with_exempt_sections(pack: AgendaPack, indexes: Iterable[int]) -> AgendaPack:
     """Flag some sections for a reason that is in another file, and all that was read from them."""
-    corrected = corrected_records(pack)
-    sections = tuple(
-        flagged(section, True) if index in indexes and id(section) not in corrected else section
-        for index, section in enumerate(pack.sections)
-    )
-    return flag_pack(with_values(pack, sections=sections))
+    wanted = set(indexes) - corrected_records(pack).sections
+    sections = tuple(flagged(own, True) if index in wanted else own for index, own in enumerate(pack.sections))
+    return with_exempt_flags(with_values(pack, sections=sections))
 
 
 def with_renewed_flags(pack: AgendaPack) -> AgendaPack:
     """Decide again, for the result of an earlier release or after a reason was corrected. Corrected flags stay."""
     corrected = corrected_records(pack)
 
-    def cleared[R: (Section, MinuteItem)](record: R) -> R:
-        return flagged(record, record.exempt and id(record) in corrected)
-
-    def cleared_paper(paper: Paper) -> Paper:
-        if isinstance(paper, Minutes):
-            paper = with_values(paper, items=tuple(map(cleared, paper.items)))
-        elif isinstance(paper, Report):
-            paper = with_values(paper, tables=tuple(flagged(table, False) for table in paper.tables))
+    def unplaced[P: Paper](papers: Iterable[P]) -> tuple[P, ...]:
         # Without sections, nothing could set it again.
-        return with_values(paper, in_exempt_section=False) if pack.sections else paper
+        return tuple(with_values(paper, in_exempt_section=False) if pack.sections else paper for paper in papers)
 
-    papers = {name: tuple(map(cleared_paper, getattr(pack, name))) for name in _PAPERS}
-    return flag_pack(with_values(pack, sections=tuple(map(cleared, pack.sections)), **papers))
+    minutes = zip(pack.minutes, corrected.minutes, strict=True)
+    cleared = with_values(
+        pack,
+        minutes=unplaced(with_values(paper, items=_cleared(paper.items, kept)) for paper, kept in minutes),
+        reports=unplaced(with_values(report, tables=_cleared(report.tables)) for report in pack.reports),
+        rag_tables=unplaced(pack.rag_tables),
+        work_plans=unplaced(pack.work_plans),
+        sections=_cleared(pack.sections, corrected.sections),
+    )
+    return with_exempt_flags(cleared)
+
+
+def _cleared[R: Flagged](records: Sequence[R], kept: Container[int] = ()) -> tuple[R, ...]:
+    return tuple(flagged(record, record.exempt and index in kept) for index, record in enumerate(records))

@@ -5,26 +5,31 @@ from collections.abc import Iterator
 
 from agendaparse.grammar.reports.appendices import read_appendix
 from agendaparse.grammar.reports.markings import TOP_BLOCKS, is_part_2_of_appendix, names_part_2, part_before_paper
-from agendaparse.matching.exempt import lines_of
+from agendaparse.matching.exempt.headings import inner_headings, lines_of
 from agendaparse.models import AgendaPack, Section
 
 _KINDS = ("report", "appendix", "other")  # an agenda and minutes also have such headings
 
 
-def part_two_papers(pack: AgendaPack) -> Iterator[Section]:
-    """The papers that are labelled as closed business in this way. The agenda's own Part 2 shows what it means."""
+def part_two_papers(pack: AgendaPack) -> Iterator[int]:
+    """The indexes of the papers that are labelled as closed business in this way, at their start or further on.
+
+    The agenda's own Part 2 shows what it means.
+    """
     in_part_2 = [item.exempt for item in pack.agenda if names_part_2(item.group or "")]
     means_closed = any(in_part_2)
-    papers = [(section, _titles(section)) for section in pack.sections if section.kind in _KINDS]
-    named = Counter(_appendix_of(section, titles) for section, titles in papers)
-    for section, titles in papers:
-        parts = set(filter(None, map(part_before_paper, titles)))
+    papers = [
+        (index, section, _titles(section)) for index, section in enumerate(pack.sections) if section.kind in _KINDS
+    ]
+    named = Counter(_appendix_of(section, titles) for _, section, titles in papers)
+    for index, section, titles in papers:
+        parts = set(filter(None, map(part_before_paper, (*titles, *inner_headings(section.blocks, names_part_2)))))
         if means_closed:
             has_no_other_part = named[_appendix_of(section, titles)] == 1
             if parts or (has_no_other_part and any(map(is_part_2_of_appendix, titles))):
-                yield section
+                yield index
         elif not in_part_2 and "part ii" in parts:  # "Part 2 Appendix" may belong to Part 2 of a plan
-            yield section
+            yield index
 
 
 def _titles(section: Section) -> list[str]:

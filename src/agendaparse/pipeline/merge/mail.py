@@ -1,8 +1,12 @@
 """Parse a saved e-mail as a pack of several files."""
 
 from collections.abc import Callable, Iterable
+from itertools import chain
 
 from agendaparse.errors import AgendaParseError, DamagedError, EncryptedError, NotAPdfError
+from agendaparse.grammar.privacy.marks import marks_attachments, marks_mail
+from agendaparse.grammar.sentences import sentences
+from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.checks.quality import reassessed
 from agendaparse.pipeline.merge.packs import merge_packs
@@ -45,13 +49,22 @@ def parse_mail(source: Source, parse_file: Callable[[Source], AgendaPack]) -> Ag
         packs = [from_file(packs[0], packs[0].source.name or "message")]
     merged = merge_packs(packs, are_attachments=True)
     identity = {"name": source.name, "sha256": source.sha256, "media_type": MEDIA_TYPE}
+    if mark := _mark_of(mail.subjects, notes):  # the result keeps it, so that its flags can be decided again
+        identity["title"] = mark
     unread = [Diagnostic(code="content-not-read", message=str(error)) for error in errors]
     unread += filter(None, map(_long_note, notes))
     update = {
         "source": merged.source.model_copy(update={**identity, "files": merged.source.files or (merged.source,)}),
         "diagnostics": (*merged.diagnostics, *unread),
     }
-    return reassessed(merged.model_copy(update=update))
+    return reassessed(with_exempt_flags(merged.model_copy(update=update)))
+
+
+def _mark_of(subjects: Iterable[str], notes: Iterable[AgendaPack]) -> str | None:
+    """The subject, or the sentence of a covering note, that marks the attachments as private."""
+    texts = (block.text for note in notes for section in note.sections for block in section.blocks)
+    stated = (sentence for text in texts for _, sentence in sentences(text) if marks_attachments(sentence))
+    return next(chain(filter(marks_mail, subjects), stated), None)
 
 
 def _parse_each(

@@ -74,7 +74,6 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
     ordered = [file.pack for file in files]
     reports = _without_copies(files, "reports", diagnostics)
     merged = AgendaPack(
-        schema_version=min((pack.schema_version for pack in ordered), key=minor_version),
         source=lead.pack.source,
         meeting=meeting,
         membership=next((pack.membership for pack in ordered if pack.membership), ()),
@@ -89,6 +88,7 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
     )
     minutes = tuple(_resolved_minutes(merged, lead.pack.meeting))
     update = {
+        "schema_version": min((pack.schema_version for pack in ordered), key=minor_version),
         "meeting": meeting and with_status(meeting, ordered, minutes),
         "minutes": minutes,
         "reports": reports_without_appendices(merged),

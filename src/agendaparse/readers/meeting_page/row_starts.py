@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.exclusions import mentions_exclusion
+from agendaparse.grammar.meetings.closings import mentions_exclusion
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.sentences import ends_clause

@@ -11,7 +11,7 @@ from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_column_heading, is_interests_title
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.meetings.exclusions import mentions_exclusion
+from agendaparse.grammar.meetings.closings import mentions_exclusion
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.paper_lines import END_HEADING

@@ -68,6 +68,11 @@ FILES = define_table(
         ("appendix", TEXT, "For a file that is only an appendix, its heading and file name; else null."),
         ("exempt_paths", TEXTS, "The paths in its JSON of what is exempt; null for an earlier release."),
         (
+            "has_exempt_appendix",
+            BOOLEAN,
+            "True if a report in it calls an appendix exempt; null for an earlier release.",
+        ),
+        (
             "version",
             TEXT,
             "Parser version, followed by `+ocr`, `+profile-…` and `+corrected-…` if these were used.",

@@ -10,6 +10,7 @@ from agendaparse.extractors.reports.structure import TitleBlock
 from agendaparse.grammar.reports.labels import is_release_status
 from agendaparse.grammar.reports.markings import (
     TITLE_BLOCKS,
+    is_access_to_place,
     marks_title,
     read_access,
     read_marked_field,
@@ -32,7 +33,8 @@ def find_exempt(
     if any(map(withholds_appendix, lines)):
         return True
     by_line = dict(zip(lines, read_markings(lines), strict=True))
-    if fields.classification and by_line.get(fields.classification) is None:
+    of_places = {entry.value for entry in labels if is_access_to_place(entry.label, entry.value)}
+    if fields.classification and fields.classification not in of_places and by_line.get(fields.classification) is None:
         by_line[fields.classification] = read_access(fields.classification)
     for entry in labels:
         if entry.kind == "status" and is_release_status(entry.value):  # "Status: Public report"

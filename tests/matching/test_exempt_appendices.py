@@ -1,0 +1,101 @@
+"""A report that calls an appendix exempt closes that appendix, and stays public."""
+
+import pytest
+
+import agendaparse
+from agendaparse import models as m
+from agendaparse.matching.exempt import with_exempt_flags
+from tests.batch.samples import shared_engine
+from tests.display.private_papers import AGENDA, PUBLIC, SECRET, report
+
+
+def section(kind, *lines):
+    blocks = [{"kind": "heading" if line[0] == "#" else "paragraph", "text": line.lstrip("#")} for line in lines]
+    return {"kind": kind, "agenda_item": "1", "blocks": blocks}
+
+
+ATTACHED = {
+    "1": section("appendix", "#Appendix 1 - Map", "It is long."),
+    "2": section("appendix", "#Appendix 2 - Bids", "It is dear."),
+    "3a": section("appendix", "#Appendix 3a - Terms", "It is let."),
+    "letter": section("other", "Dear Sir"),
+}
+
+
+def closed(*lines, corrections=(), **fields):
+    sections = [section("report", "#Pier", *lines), *ATTACHED.values()]
+    reports = [{"agenda_item": "1", **fields}]
+    pack = m.AgendaPack(source={"sha256": "0" * 64}, sections=sections, reports=reports, corrections=corrections)
+    names = zip(("report", *ATTACHED), with_exempt_flags(pack).sections, strict=True)
+    return " ".join(name for name, found in names if found.exempt)
+
+
+ALL = "report 1 2 3a letter"
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        (["Appendix 2 to this report is exempt."], "2 letter"),
+        (["Appendices 2 and 3 are not for publication."], "2 3a letter"),
+        (["Appendices 1 to 3 are confidential."], "1 2 3a letter"),
+        (["Not for publication: Appendix 2 only"], "2 letter"),
+        (["Contains exempt information?", "Yes - Appendix 2"], "2 letter"),
+        (["This report contains exempt information in Appendix 2."], "2 letter"),
+        (["Classification: Open, with an exempt appendix"], "1 2 3a letter"),
+        (["This report and Appendix 2 are exempt."], ALL),
+        (["This report is exempt, and so is Appendix 2."], ALL),
+        (["NOT FOR PUBLICATION - Appendix 2"], ALL),
+        (["Classification: Exempt", "Appendix 2 is not for publication."], ALL),
+        (["It is old."], ALL),
+    ],
+)
+def test_a_report_is_marked_exempt_in_part(lines, expected):
+    assert closed(*lines, exempt=True) == expected
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("The bids are in exempt Appendix 2.", "2"),
+        ("The bids are in Appendix 2, which is confidential.", "2"),
+        ("Appendix 1 - Map Appendix 2 - Bids (Not for publication)", "2"),
+        ("Appendix 2: Bids (paragraph 3 of Schedule 12A)", "2"),
+        ("Appendix 2 is not exempt.", ""),
+        ("The map is in non-exempt Appendix 1.", ""),
+        ("Appendix 2 is exempt from call-in.", ""),
+        ("Appendix 2 lists the exempt items.", ""),
+        ("Appendix 2 - Exempt Accommodation", ""),
+    ],
+)
+def test_its_text_names_an_appendix(line, expected):
+    assert closed("It is old.", "It is long.", line) == expected
+
+
+def test_its_list_has_a_mark():
+    assert closed(appendices=["1. Map", "2. Bids (Exempt)"]) == "2"
+
+
+def test_a_report_with_that_appendix_printed_in_it_is_closed():
+    assert closed("Appendix 4 is exempt.", "#Appendix 4 - Offers", "It is low.", exempt=True).startswith("report")
+
+
+def test_a_report_that_the_user_calls_exempt_is_so_whole():
+    corrections = [{"action": "correct", "path": "reports[0].exempt"}]
+    assert closed("Appendix 2 is exempt.", exempt=True, corrections=corrections) == ALL
+
+
+def test_in_an_archive_the_appendix_is_another_file(tmp_path):
+    papers = {
+        "Agenda.md": AGENDA,
+        "Ferry Lease.md": report("Ferry Lease", "Ash", "Appendix 2 to this report is exempt."),
+        "Item 4 Appendix 1.md": f"# Appendix 1 - Route\n\nThe ferry calls at {PUBLIC}.",
+        "Item 4 Appendix 2.md": f"# Appendix 2 - Bids\n\nThe ferry bid of {SECRET} is low.",
+    }
+    (folder := tmp_path / "papers").mkdir()
+    for name, text in papers.items():
+        (folder / name).write_text(text, "utf8")
+    agendaparse.run_batch(folder, tmp_path / "archive", engine=shared_engine(), ocr=False)
+    with agendaparse.open_archive(tmp_path / "archive") as archive:
+        page = archive.search("ferry OR offer").to_html()
+    assert ("Ash" in page, PUBLIC in page, SECRET in page) == (True, True, False)

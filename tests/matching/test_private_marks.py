@@ -1,0 +1,186 @@
+"""Every mark in every place. A page keeps the made-up public word, and loses the private one."""
+
+import email.message
+
+import pytest
+
+import agendaparse
+from agendaparse import models as m
+from agendaparse.grammar.privacy.marks import has_mark
+from agendaparse.matching.exempt import with_exempt_flags
+from agendaparse.matching.exempt.packs import with_renewed_flags
+from tests.display.private_papers import PUBLIC, SECRET
+
+MARKS = [
+    "Confidential",
+    "EXEMPT",
+    "Private",
+    "Restricted",
+    "Strictly Private and Confidential",
+    "OFFICIAL-SENSITIVE",
+    "Commercially Sensitive",
+    "In Confidence",
+    "In Camera",
+    "In Committee",
+    "Closed Session",
+    "Press and Public Excluded",
+    "Not for Publication",
+    "Confidential Pay Review",
+    "Cyfrinachol",
+    "Nid i'w gyhoeddi",
+    "Sesiwn Gaeedig",
+]
+SUBJECTS = [
+    "Private Hire Fees",
+    "PRIVATE SECTOR HOUSING",
+    "Exempt Accommodation",
+    "Confidential Reporting Policy",
+    "Confidential Waste",
+    "Restricted Byway 12",
+    "Road Closed",
+    "Non-Confidential",
+    "Vote of Confidence",
+    "In Committee Room 2",
+]
+PRIVATE_TEXT = f"The bid of {SECRET} Marine was the highest of the three."
+PUBLIC_TEXT = f"The pier at {PUBLIC} is ninety metres long, and has a kiosk."
+
+
+def block(text, page=1, kind="paragraph"):
+    return {"kind": kind, "text": text, "where": [{"page": page}]}
+
+
+def heading(text, page=1):
+    return block(text, page, "heading")
+
+
+def with_public_file(section, source=(), **fields):
+    """A section in one file, and a public one in another."""
+    public = {"kind": "work_plan", "blocks": [{"kind": "paragraph", "text": PUBLIC_TEXT}], "where": [{"file": "b"}]}
+    files = [{"sha256": "1" * 64, **dict(source)}, {"sha256": "2" * 64}]
+    sections = [{"where": [{"file": "a"}], **section}, public]
+    return m.AgendaPack(source={"sha256": "0" * 64, "files": files}, sections=sections, **fields)
+
+
+def report(*above, source=(), **fields):
+    return with_public_file({"kind": "report", "blocks": [*above, block(PRIVATE_TEXT, 2)], **fields}, source)
+
+
+def minutes(*above, title="Pier", group=None):
+    items = [
+        {"number": "1", "title": "Kiosk", "paragraphs": [{"text": PUBLIC_TEXT}]},
+        {"number": "2", "title": title, "group": group, "paragraphs": [{"text": PRIVATE_TEXT}]},
+    ]
+    blocks = [
+        heading("Minutes"),
+        heading("1 Kiosk"),
+        block(PUBLIC_TEXT),
+        *above,
+        heading(f"2 {title}", 2),
+        block(PRIVATE_TEXT, 2),
+    ]
+    source = {"sha256": "0" * 64}
+    return m.AgendaPack(source=source, sections=[{"kind": "minutes", "blocks": blocks}], minutes=[{"items": items}])
+
+
+def printed(words):
+    """A paper prints its subject, but not the mark that was added to its name."""
+    return [block(f"It is about {words} here.", 2)] if words in SUBJECTS else []
+
+
+OPENING = [heading("Sale of the Pier"), *(block("It is old.", page) for page in (1, 1, 1, 2, 2, 2))]
+PLACES = {
+    "a title": lambda words: report(*OPENING, *printed(words), title=f"Pier ({words})"),
+    "the top of a paper": lambda words: report(heading(words), *OPENING),
+    "a stamp": lambda words: report(*OPENING, *printed(words), watermark=words),
+    "a footer": lambda words: report(*OPENING, *printed(words), watermark=f"Draft {words} | Page 3 of 9"),
+    "a heading down a page": lambda words: report(*OPENING, heading(f"Bids - {words}", 2)),
+    "a file's name": lambda words: report(*OPENING, *printed(words), source={"name": f"Item 3 Pier {words}.pdf"}),
+    "a minute's title": lambda words: minutes(title=f"Pier ({words})"),
+    "the heading of a group": lambda words: minutes(group=words),
+    "a later page of minutes": lambda words: minutes(heading(words, 2)),
+}  # fmt: skip
+
+
+def words_shown(pack):
+    pack = with_exempt_flags(pack)
+    texts = [block.text for section in pack.sections for block in section.blocks if not block.exempt]
+    texts += [part.text for own in pack.minutes for item in own.items for part in item.paragraphs if not part.exempt]
+    return {word for word in (PUBLIC, SECRET) if word in " ".join(texts)}
+
+
+@pytest.mark.parametrize("place", PLACES)
+def test_every_mark_counts_and_no_subject_does(place):
+    assert [mark for mark in MARKS if words_shown(PLACES[place](mark)) != {PUBLIC}] == []
+    assert [words for words in SUBJECTS if words_shown(PLACES[place](words)) != {PUBLIC, SECRET}] == []
+
+
+def mail(subject, note="Please read this before Tuesday."):
+    message = email.message.EmailMessage()
+    message["To"] = "members@elmbury.example"
+    message["Subject"] = subject
+    message.set_content(note)
+    message.add_attachment(PRIVATE_TEXT, filename="pier.txt")
+    return agendaparse.parse(bytes(message))
+
+
+def test_every_mark_counts_in_the_subject_of_an_e_mail():
+    assert [mark for mark in MARKS if words_shown(mail(f"Fwd: {mark} – pier"))] == []
+    assert [words for words in SUBJECTS if not words_shown(mail(f"Fwd: {words}"))] == []
+
+
+@pytest.mark.parametrize(
+    ("note", "is_private"),
+    [
+        ("Good morning. The attached report is not for publication.", True),
+        ("Please find attached the confidential minutes.", True),
+        ("This e-mail and any attached files are confidential.", False),
+        ("The attached report is exempt from call-in.", False),
+    ],
+)
+def test_a_covering_note_marks_what_is_attached(note, is_private):
+    assert mail("Pier", note).sections[0].exempt is is_private
+
+
+def test_a_marked_e_mail_keeps_its_reason():
+    assert with_renewed_flags(mail("CONFIDENTIAL: pier")).sections[0].exempt
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Exempt: No",
+        "Appendix E – Exempt Information NO",
+        "Open / Exempt",
+        "Exempt Information?",
+        "Private meeting rooms",
+        "Road - Closed",
+    ],
+)
+def test_a_question_on_a_form_or_a_status_is_no_mark(text):
+    assert not has_mark(text)
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_private"),
+    [
+        (["#Appendix A - Exempt", PRIVATE_TEXT], True),
+        (["#Exempt Legal Advice", "Not for publication", "#Bids", PRIVATE_TEXT], True),
+        (["Appendix A - Bids", "#Appendix A - Bids (Exempt)", PRIVATE_TEXT], True),
+        (["#Part II Appendix", PRIVATE_TEXT], True),
+        (["#Confidential"], False),
+        (["#Exempt Information", "None."], False),
+        (["#Exempt Information", "Open"], False),
+        (["#Exempt Information", "This report has no exempt information."], False),
+        (["#Confidential Appendices", "The bids are in Appendix 2."], False),
+        (["#Appendix 2 is not for publication", PRIVATE_TEXT], False),
+        (["#Appendices", "#Appendix A - Bids (Exempt)", PRIVATE_TEXT], False),
+        (["#Appendix A - Bids (Exempt)", "#Appendix B - Map", PRIVATE_TEXT], False),
+        (["#Exempt Students", PRIVATE_TEXT], False),
+        (["#Closed Items", PRIVATE_TEXT], False),
+    ],
+)
+def test_a_heading_inside_a_report_marks_it_only_above_private_text(lines, is_private):
+    blocks = [heading(line[1:], 2) if line[0] == "#" else block(line, 2) for line in lines]
+    pack = with_exempt_flags(with_public_file({"kind": "report", "blocks": [*OPENING, *blocks]}))
+    assert pack.sections[0].exempt is is_private
