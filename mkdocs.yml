@@ -41,6 +41,7 @@ nav:
       - review.md
       - troubleshooting.md
       - profiles.md
+      - privacy.md
       - model.md
   - Using an archive:
       - queries.md
