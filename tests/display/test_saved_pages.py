@@ -12,6 +12,7 @@ from lxml import html
 import agendaparse
 from agendaparse import AgendaPack
 from agendaparse.diagnostics import CATALOGUE
+from agendaparse.grammar.text import letters_of
 from tests.archive.papers import minutes, report, saved_page
 from tests.archive.query.text_archive import archive_of
 from tests.display import debate
@@ -367,17 +368,21 @@ def test_a_wide_table_shows_that_it_scrolls_and_keeps_its_labels(browser, tmp_pa
 @pytest.mark.extended
 @pytest.mark.browser
 def test_a_printed_meeting_and_report_have_all_their_text(browser, tmp_path):
-    def printed(result):
-        return "\n".join(printed_pages(browser, result, tmp_path, lambda sheet: sheet.get_text_bounded())).splitlines()
+    def missing(texts, result):
+        """Spaces do not count, because PDFium may break a line after each letter."""
+        sheets = printed_pages(browser, result, tmp_path, lambda sheet: sheet.get_text_range())
+        printed = letters_of("".join(sheets))
+        return [text for text in texts if letters_of(text) not in printed]
+
+    def lines_of_prose(report):
+        sheets = printed_pages(browser, pack_of(report=report).reports[0], tmp_path)
+        return [line for line in sheets[0] if "dredged" in line]
 
     (meeting,) = debate.pack().minutes
-    words = set(re.findall(r"\w+", " ".join(printed(meeting))))
-    assert {word for item in meeting.items for word in re.findall(r"\w+", item.text)} <= words
-    assert {*debate.FOR, *debate.AGAINST} <= words
+    assert missing([word for item in meeting.items for word in item.text.split()], meeting) == []
+    assert missing([", ".join(debate.FOR), "Against (24)"], meeting) == []
+    assert missing(["The silt keeps coming.", *WIDE["rows"][0][1:]], pack_of(report=BUDGET).reports[0]) == []
+    assert missing(["Not printed, but on the saved page: full text of the reports"], pack_of()) == []
 
     prose = {"executive_summary": "The harbour must be dredged before the spring. " * 8}
-    with_table = printed(pack_of(report=BUDGET | prose).reports[0])
-    assert all(text in " ".join(with_table) for text in ("The silt keeps coming.", *WIDE["rows"][0][1:]))
-    in_usual_type = [line for line in printed(pack_of(report=prose).reports[0]) if "dredged" in line]
-    assert [line for line in with_table if "dredged" in line] == in_usual_type
-    assert "Not printed, but on the saved page: full text of the reports" in " ".join(printed(pack_of()))
+    assert lines_of_prose(BUDGET | prose) == lines_of_prose(prose) != []  # a wide table shrinks no other type
