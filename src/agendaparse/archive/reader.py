@@ -313,7 +313,7 @@ class Archive(Result):
             since: Earliest meeting date.
             until: Latest meeting date.
             kind: Only sums in this kind of text, such as "recommendation" or "table".
-            limit: Maximum number of figures, and of papers to read. Those with the best hits are read.
+            limit: Maximum number of figures. Only that many papers with candidates are read, best hits first.
             since_run: Only the papers that the last run of `batch` added.
             all_editions: Also search the editions that a later file was saved over.
             progress: Called while the index is built, with the number of chunks done and the total.

@@ -132,12 +132,12 @@ class FigureMaker:
 
 def _in_prose(block: SectionBlock) -> Iterator[PrintedSum]:
     start = len(block.full_text) - len(block.text)
-    for offset, printed in _in_text(block.text, block.where):
+    for offset, printed in sums_in_text(block.text, block.where):
         yield printed._replace(where=_page_at(block, start + offset) or block.where)
 
 
-def _in_text(text: str, where: tuple[Where, ...]) -> Iterator[tuple[int, PrintedSum]]:
-    """Each sum of some sentences, with its offset."""
+def sums_in_text(text: str, where: tuple[Where, ...] = ()) -> Iterator[tuple[int, PrintedSum]]:
+    """Yield each sum of some sentences, with its offset."""
     for start, sentence in sentences(text) if may_have_sum(text) else ():
         for found, words, year in sums_with_clauses(sentence):
             label = sentence if len(sentence) <= MAX_SENTENCE_CHARS else words
@@ -159,7 +159,7 @@ def _in_table(block: SectionBlock, table: Table, context: Sequence[str | None]) 
     """The sums of a table. `table` is that of the block, with the caption and notes from the blocks beside it."""
     assert block.table is not None
     for text in filter(None, (block.table.title, block.table.notes, *dict.fromkeys(table.columns))):
-        yield from (printed for _, printed in _in_text(text, block.where[:1]))
+        yield from (printed for _, printed in sums_in_text(text, block.where[:1]))
     money = read_money(table.columns, table.rows, (table.title, table.notes), context)
     full_text = block.full_text
     offset = 0
@@ -173,7 +173,7 @@ def _in_table(block: SectionBlock, table: Table, context: Sequence[str | None]) 
                 label = names.label(column)
                 yield PrintedSum(cell.amount.pounds, text, label, names.year(column), where, label, is_in_table=True)
             else:
-                for start, printed in _in_text(text, where):  # a row with sentences may run on to the next page
+                for start, printed in sums_in_text(text, where):  # a row with sentences may run on to the next page
                     yield _in_cell(printed, names, column)._replace(where=_page_at(block, offset + start) or where)
             offset += len(text)
 

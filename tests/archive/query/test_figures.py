@@ -5,8 +5,11 @@ import datetime as dt
 import pytest
 
 import agendaparse
+from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.query.views.figures import StoredPapers
 from agendaparse.archive.storage.migrations import upgrade
-from tests.archive.papers import archive_of
+from agendaparse.archive.writing.writer import write_chunk
+from tests.archive.papers import archive_of, minutes
 
 MINUTES = """# {council} Borough Council
 
@@ -107,3 +110,38 @@ def test_cells_have_labels_and_years_even_if_they_were_stored_without(archive):
         {"figure_label": "Net budget · 2030/31 £000", "year": "2030/31"},
     ]
     assert upgrade("table_cells", cells.drop_columns(["figure_label", "year"])).equals(cells)
+
+
+def test_a_limit_reads_few_papers_and_does_not_count_those_without_candidates(tmp_path, monkeypatch):
+    earlier = "| Item | 2029/30 £ |\n| --- | --- |\n| Mooring dues, mooring dues | 4 |\n| Mooring dues | 5 |"
+    texts = [earlier, "Mooring dues were £6 in 2029/30.", "Mooring dues were noted."]
+    texts += [f"After a long debate, the mooring dues for 2031/32 were set at £{pounds}." for pounds in (7, 8, 9)]
+    papers = {f"{day}.md": minutes(("Pier", text), date=f"{day} June 2030") for day, text in enumerate(texts, 1)}
+    archive = archive_of(tmp_path, papers)
+    loaded = []
+    load = StoredPapers.load
+    monkeypatch.setattr(StoredPapers, "load", lambda self, sha256: loaded.append(sha256) or load(self, sha256))
+    assert [figure.year for figure in archive.figures("mooring dues", year="2031/32", limit=1)] == ["2031/32"]
+    assert len(loaded) <= 2
+    loaded.clear()
+    assert len(archive.figures("mooring dues", year="2031/32")) == 3
+    assert len(loaded) == 4
+
+
+def test_an_archive_finds_a_sum_whose_words_are_only_in_its_title(tmp_path):
+    text = minutes(("Precept", "The Clerk gave out the papers.\n\nMembers favoured £45,000."))
+    assert [figure.pounds for figure in archive_of(tmp_path, {"a.md": text}).figures("precept")] == [45_000]
+
+
+def test_a_file_that_was_published_for_two_meetings_is_found_under_either(tmp_path):
+    agenda = "# Elmbury District Council\n\n# Cabinet\n\nAgenda for the meeting on 4 {} 2030\n\n1. Apologies\n\n2. Pier"
+    papers = {f"{month}/agenda.md": agenda.format(month) for month in ("June", "July")}
+    archive = archive_of(tmp_path, papers | {"June/Item 2 Appendix.md": "# Appendix A\n\nThe buttresses cost £900."})
+    (first,) = archive.figures("buttresses")
+    name = "Item 2 Appendix A.md"
+    twin = {"id": "twin", "pack": first.citation.pack, "name": name, "source": f"/srv/July/{name}"}
+    write_chunk(archive.store, "c2", [twin | {"status": "duplicate"}])
+    update_links(archive.store)
+    assert [figure.date.month for figure in archive.refresh().figures("buttresses")] == [6]
+    (again,) = archive.figures("buttresses", since="2030-07-01")
+    assert (again.pounds, again.date.month, again.citation.file) == (900, 7, name)

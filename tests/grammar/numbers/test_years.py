@@ -22,6 +22,7 @@ def test_a_year_is_written_in_one_way(text):
     [
         "2030", "2030-34", "2030/31 to 2033/34", "2030/31 and 2031/32", "2030/31 budget, 2031/32 plan", "2011-12-05",
         "01/30/31", "2030/31/004", "aged 16-17", "16-17 years", "20-21 March", "10/11", "£20-21", "Rise on 2030/31",
+        "2030/31 and later years", "2030/31 onwards £m", "2030/31+", "the under 16/17 team", "application 24/25",
     ],
 )  # fmt: skip
 def test_other_numbers_and_several_years_are_no_year(text):
@@ -54,6 +55,9 @@ def test_other_numbers_and_several_years_are_no_year(text):
         ("It saves £1m and £2m in 2030/31 and 2031/32 respectively.", "30 31"),
         ("It saves £1m in 2030/31 and 2031/32.", "-"),
         ("It costs £9m for 2030/31 to 2033/34.", "-"),
+        ("Since the plan began in 2030/31, over £7m has been saved.", "-"),
+        ("It saves £1m in 2030/31 and later £2m.", "30 -"),
+        ("Since then it has saved £7m in 2030/31.", "30"),
         ("It costs £9m, as the 2030/31 report said.", "-"),
     ],
 )
@@ -66,6 +70,8 @@ def test_each_sum_has_the_year_of_its_own_clause(sentence, years):
     [
         ("A gap of -£5m, £(0.5)m or £-300.", [("-£5m", -5e6), ("£(0.5)m", -5e5), ("£-300", -300)]),
         ("It costs £1m -£2m.", [("£1m", 1e6), ("£2m", 2e6)]),
+        ("Hall hire -£45.00 leaves a balance of -£5 (-£9).", [("£45.00", 45), ("-£5", -5), ("-£9", -9)]),
+        ("Net variance -£0.2m", [("-£0.2m", -2e5)]),
         ("It is shown in £000.", []),
         ("It costs £2 trillion or £3 mil.", [("£2 trillion", None), ("£3 mil", None)]),
     ],

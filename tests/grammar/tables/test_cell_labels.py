@@ -14,6 +14,7 @@ from agendaparse.grammar.tables.cell_labels import label_rows
         ("Item|2031/32;Savings of 2030/31|5", "Savings of 2030/31 · 2031/32", "2031/32"),
         ("Item|Last year;Savings of 2030/31|5", "Savings of 2030/31 · Last year", None),
         ("Item|March 2032;Savings of 2030/31|5", "Savings of 2030/31 · March 2032", None),
+        ("2029/30|Item|2030/31;(3,000)|Piers|5", "Piers · 2030/31", "2030/31"),
         ("Band|£;D|5", "Band D · £", None),
         ("No.|Item|VAT?|£;7|Piers|Y|5", "Piers · £", None),
         ("Item|Old|New;Piers|n/a|5", "Piers · New", None),

@@ -78,7 +78,7 @@ def find_sums(text: str) -> list[Sum]:
         pounds = _pounds(found, scale)
         if not scale and (unknown := _UNKNOWN_SCALE.match(text, found.end())):
             sums.append(Sum(found.start(), unknown.end(), None))
-        elif _MINUS.match(text, 0, found.start()):
+        elif _has_minus(found, scale):
             sums.append(Sum(found.start() - 1, found.end(), -pounds))
         else:
             sums.append(Sum(*found.span(), pounds))
@@ -86,6 +86,15 @@ def find_sums(text: str) -> list[Sum]:
         if amount := read_amount(found[0]):
             sums.append(Sum(*found.span(), amount.pounds))
     return sorted(sums, key=lambda found: found.start)
+
+
+def _has_minus(found: regex.Match[str], scale: str) -> bool:
+    """Whether a dash before a sum is its sign. Between a name and plain pounds it is punctuation: "Hall hire -£45"."""
+    text = found.string
+    if not (minus := _MINUS.match(text, 0, found.start())):
+        return False
+    is_entry = minus[0] == "-" and not scale and text.endswith(" ", 0, minus.start())
+    return not is_entry or _IN_SENTENCE.match(text, 0, minus.start()) is not None
 
 
 def _with_scales(text: str) -> list[tuple[regex.Match[str], str]]:

@@ -10,7 +10,8 @@ MAX_SHORT_YEAR = 45
 _YEAR = regex.compile(
     r"""(?x) (?=\d) (?<! [\d£] | \d[.,/] | (?<![\d/])\d\d?- )
     (?: (?P<start> (?:19|20)\d\d ) (?: \ ?[/‐‑–-]\ ? | \ to\ (?=\d{4}) ) (?P<end> (?:19|20)\d\d | \d\d? )
-      | (?<! (?i: \b(?: age[ds]? | pages? | para\w* | items? | nos?\.? | minutes? | weeks? | grades? | scp ) )\  )
+      | (?<! (?i: \b(?: age[ds]? | pages? | para\w* | items? | nos?\.? | minutes? | weeks? | grades? | scp
+                       | under | applications? | refs?\.? ) )\  )
         (?P<start> \d\d ) [/‐‑–-] (?P<end> \d\d )                       # "26/27", but not "aged 16-17"
         (?! \ ?(?i: % | (?: years? | yrs? | hours? | days? | weeks? | months? | \w+\ (?:road|street) )\b ) )
         (?! \ (?: Jan | Feb | Mar(?:ch)?\b | Apr | May | Ju[nl] | Aug | Sep | Oct | Nov | Dec(?:ember)?\b ) )
@@ -19,9 +20,11 @@ _YEAR = regex.compile(
     """
 )
 _RANGE_JOINT = regex.compile(r" ?(?:[-–]|to|through to|until) ?")
+_OPEN_END = regex.compile(r"(?i) ?\+(?! ?[£\d])| (?:onwards?|(?:and|&) (?:beyond|(?:later|future|subsequent) years))\b")
 _LIST_JOINT = regex.compile(r",? (?:and|&|or) |, ")
 _BASELINE = regex.compile(  # `(?r)` makes `match` start at the end
-    r"""(?irx) \b (?: from | on | than | since | over | above | below | against | versus | vs?\.? | after | beyond
+    r"""(?irx) \b since (?: \ \p{L}+ ){1,8} \ in \                       # "since the plan began in"
+      | \b (?: from | on | than | since | over | above | below | against | versus | vs?\.? | after | beyond
                     | before | pre | post | prior\ to | compar\w+\ (?: to | with ) )
         (?: \ (?: the | that | its | in | of | for | original | approved | revised ) ){0,3} [\ -]"""
 )
@@ -33,7 +36,7 @@ class Period(NamedTuple):
     Attributes:
         start: Its offset.
         end: The offset after it.
-        years: One year, or each of a list. It is empty for a span such as "2026/27 to 2029/30" or "2026-30".
+        years: One year, or each of a list. It is empty for a span such as "2026-30" or "2026/27 onwards".
         is_baseline: Whether something is compared with it or starts from it: "a rise on 2025/26".
     """
 
@@ -55,6 +58,8 @@ def find_periods(text: str) -> list[Period]:
         years = _years(found["start"], found["end"])
         if years is None:
             continue
+        if _OPEN_END.match(text, found.end()):
+            years = ()
         last = periods[-1] if periods else None
         if last and _RANGE_JOINT.fullmatch(text, last.end, found.start()):
             periods[-1] = Period(last.start, found.end(), (), is_baseline=False)

@@ -69,13 +69,19 @@ def _name(row: Sequence[str], start: int | None, headers: Sequence[str]) -> str:
     if start is None:
         cells = worded[:1]
     else:
-        cells = [(column, text) for column, text in worded if column < start]
-        cells = cells or [(column, text) for column, text in worded if not read_amount(text)]
+        before = [(column, text) for column, text in worded if column < start]
+        words = [(column, text) for column, text in worded if not read_amount(text)]
+        cells = [(column, text) for column, text in before if not _is_formatted_amount(text)] or words
     names = [text for _, text in cells if MAX_CODE_CHARS < len(text) <= MAX_LABEL_CHARS]
     if names or not cells:
         return SEPARATOR.join(names)
     column, text = cells[0]
     return f"{headers[column]} {text}".lstrip() if len(text) <= MAX_CODE_CHARS and column < len(headers) else text
+
+
+def _is_formatted_amount(text: str) -> bool:
+    """Whether a number is no reference. Accounts may put last year's figure before a row's words."""
+    return any(mark in text for mark in "£,(") and read_amount(text) is not None
 
 
 def _groups(rows: Sequence[Sequence[str]], starts: Sequence[int | None]) -> Iterator[str]:

@@ -7,12 +7,13 @@ from functools import cache
 from itertools import pairwise
 from typing import Final, NamedTuple
 
+from agendaparse.archive.query.search.hits import Hit
 from agendaparse.archive.query.search.terms import Query, Term
 from agendaparse.archive.query.search.tokens import Tokenizer
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.years import find_periods, year_of
 from agendaparse.models import AgendaPack
-from agendaparse.tabular.figures import BlockSums, PrintedSum, sums_by_block
+from agendaparse.tabular.figures import BlockSums, PrintedSum, sums_by_block, sums_in_text
 from agendaparse.utils.grouping import group_by
 
 MIN_TERMS_TO_LACK_ONE: Final = 3
@@ -64,6 +65,15 @@ class FigureQuery:
             found = self._matches(pack, missing=1)
         return _by_amount(found)
 
+    def may_be_near(self, hit: Hit) -> bool:
+        """Return whether a hit's paper is worth reading: it has a sum of no other year, or a title with a term."""
+        if hit.kind == "table" or any(term.search(self._tokens(hit.title or "")) for term in self._terms):
+            return True
+        return any(self._allows(printed.year) for _, printed in sums_in_text(hit.text))
+
+    def _allows(self, year: str | None) -> bool:
+        return self._year is None or year in (None, self._year)
+
     def _matches(self, pack: AgendaPack, missing: int) -> list[Candidate]:
         def has_terms(text: str) -> bool:
             tokens = self._tokenizer(text)
@@ -82,7 +92,7 @@ class FigureQuery:
 
     def _score(self, block: BlockSums, printed: PrintedSum, missing: int) -> float:
         """How well a sum fits; 0 if it does not. The terms count most if they are side by side, among few words."""
-        if self._year and printed.year not in (None, self._year):
+        if not self._allows(printed.year):
             return 0
         words, label, context = map(self._tokens, (printed.words, printed.label, block.context))
         worths = [_worth(term, words, label, context) for term in self._terms]

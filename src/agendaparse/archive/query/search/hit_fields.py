@@ -70,7 +70,7 @@ class HitMaker:
 
     def _snippet_fields(self, row: Row, match: Match) -> Row:
         part = self._parts[match.part][0]
-        files = {part.pack: _reprinted_file(row)} if part.reprint else self._files
+        files = {part.pack: reprinted_file(row)} if part.reprint else self._files
         snippet, location = find_snippet(row, self._query)
         return {
             "snippet": snippet,
@@ -88,7 +88,8 @@ def _number_in_minutes(row: Row) -> str | None:
     return minute
 
 
-def _reprinted_file(row: Row) -> PackFile:
+def reprinted_file(row: Row) -> PackFile:
+    """Return the duplicate file that a row with the columns of a reprint is cited from."""
     return PackFile(row["name"], row["url"], cited_name=row["cited_name"])
 
 

@@ -62,6 +62,7 @@ class Search:
         results.query = query
         results._words = self._words
         results._filters = self._filters
+        results._parts = [self._scope.parts[match.part][0] for match in best]
         results.searched = None if matches else self._scope.summary
         if near and len(matches) < room and len(query.terms) <= MAX_NEAR_TERMS:
             words = (word for term in query.terms if not term.is_required for word in term.words)

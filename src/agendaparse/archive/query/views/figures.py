@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from typing import TYPE_CHECKING, Final
 
+import pyarrow as pa
+
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.rows import Row
@@ -49,11 +51,10 @@ class StoredPapers:
         """Read the rows that their text belongs to."""
         self._tables = tables
         self._copies = set(tables["copies"].to_arrow("id")["id"].to_pylist())
-        self._owners: dict[str, Row] = {}
-        for name in _OWNER_TABLES:
-            table = tables[name].filter(is_in("pack", packs))
-            columns = [column for column in _OWNER_COLUMNS if column in table.columns]
-            self._owners |= {row["id"]: row for row in table.rows(*columns)}
+        readers = (tables[name].filter(is_in("pack", packs)) for name in _OWNER_TABLES)
+        parts = [reader.to_arrow(*(name for name in _OWNER_COLUMNS if name in reader.columns)) for reader in readers]
+        self._owners = pa.concat_tables(parts, promote_options="permissive")  # converted only as they are needed
+        self._indexes = {row_id: index for index, row_id in enumerate(self._owners["id"].to_pylist())}
 
     def load(self, sha256: str) -> AgendaPack:
         """Load a pack, with the flags that it has from other files."""
@@ -63,8 +64,11 @@ class StoredPapers:
         """Return the row of the minute, report, agenda item or section that a block is in."""
         prefix = sha256[:ID_HASH_CHARS]
         section = f"{prefix}/sections/{block.passage.section_index}"
-        unlinked = dict.fromkeys(_OWNER_COLUMNS) | {"id": section, "pack": sha256}
-        return self._owners.get(f"{prefix}/{block.passage.record}") or self._owners.get(section, unlinked)
+        index = self._indexes.get(f"{prefix}/{block.passage.record}", self._indexes.get(section))
+        if index is None:
+            return dict.fromkeys(_OWNER_COLUMNS) | {"id": section, "pack": sha256}
+        owner: Row = self._owners.slice(index, 1).to_pylist()[0]
+        return owner
 
     def is_copy(self, owner: Row) -> bool:
         """Return whether the archive prefers another copy of such a row."""
