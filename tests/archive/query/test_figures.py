@@ -128,6 +128,13 @@ def test_a_limit_reads_few_papers_and_does_not_count_those_without_candidates(tm
     assert len(loaded) == 4
 
 
+def test_the_list_of_tables_reads_no_stored_result(archive, monkeypatch):
+    monkeypatch.delattr(StoredPapers, "load")
+    tables = archive.tables.reopened()
+    assert "uncounted" in repr(tables)
+    assert "uncounted" in str(tables)
+
+
 def test_an_archive_finds_a_sum_whose_words_are_only_in_its_title(tmp_path):
     text = minutes(("Precept", "The Clerk gave out the papers.\n\nMembers favoured £45,000."))
     assert [figure.pounds for figure in archive_of(tmp_path, {"a.md": text}).figures("precept")] == [45_000]

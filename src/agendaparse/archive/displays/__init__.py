@@ -18,7 +18,7 @@ from agendaparse.archive.query.persons import ArchivedPerson
 from agendaparse.archive.query.row_names import cited_file_column
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.table_notes import note_on_table
-from agendaparse.archive.query.tables import TableReader, Tables
+from agendaparse.archive.query.tables import TableReader, Tables, listed_size
 from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.display.page import page_view
 from agendaparse.display.results import parts_view, view_of, view_of_several
@@ -81,7 +81,7 @@ def _meetings(_first: ArchivedMeeting, meetings: Sequence[ArchivedMeeting]) -> D
 
 @view_of.register
 def _tables(tables: Tables) -> DisplayPart:
-    rows = [(table.name, f"{len(table):,}", table.about.meaning.partition(". ")[0]) for table in tables.values()]
+    rows = [(table.name, listed_size(table), table.about.meaning.partition(". ")[0]) for table in tables.values()]
     return DisplayPart("", [DisplayTable(("table", "rows", "content"), rows)])
 
 

@@ -456,7 +456,12 @@ class Tables(Result):
 
     def __repr__(self) -> str:
         """Names and sizes."""
-        return "\n".join(f"{name:<18} {len(self[name]):>10,}" for name in self)
+        return "\n".join(f"{name:<18} {listed_size(self[name]):>10}" for name in self)
+
+
+def listed_size(table: TableReader) -> str:
+    """Return the number of rows, for a list of tables. Figures are not counted, as that reads every stored result."""
+    return "uncounted" if table.name == "figures" else f"{len(table):,}"
 
 
 def _no_such_table(name: str) -> str:

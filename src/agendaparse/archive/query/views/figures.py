@@ -19,7 +19,7 @@ from agendaparse.tabular.record_rows import place_columns
 if TYPE_CHECKING:
     from agendaparse.archive.query.tables import Tables
 
-_OWNER_TABLES: Final = ("all_meetings", "all_agenda_items", "all_minutes", "all_reports", "all_sections")
+_OWNER_TABLES: Final = ("meetings", "agenda_items", "minutes", "reports", "sections")
 _OWNER_COLUMNS: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "item_id")
 
 
@@ -51,9 +51,7 @@ class StoredPapers:
         """Read the rows that their text belongs to."""
         self._tables = tables
         self._copies = set(tables["copies"].to_arrow("id")["id"].to_pylist())
-        readers = (tables[name].filter(is_in("pack", packs)) for name in _OWNER_TABLES)
-        parts = [reader.to_arrow(*(name for name in _OWNER_COLUMNS if name in reader.columns)) for reader in readers]
-        self._owners = pa.concat_tables(parts, promote_options="permissive")  # converted only as they are needed
+        self._owners = _all_owners(tables).filter(is_in("pack", packs))
         self._indexes = {row_id: index for index, row_id in enumerate(self._owners["id"].to_pylist())}
 
     def load(self, sha256: str) -> AgendaPack:
@@ -73,3 +71,12 @@ class StoredPapers:
     def is_copy(self, owner: Row) -> bool:
         """Return whether the archive prefers another copy of such a row."""
         return is_copy(owner["id"], self._copies)
+
+
+def _all_owners(tables: Tables) -> pa.Table:
+    """The rows that text can belong to. They are read once for each snapshot of an archive."""
+    if (key := ("owners of text",)) not in tables.catalogue.lookup_tables:
+        readers = (tables.whole[f"all_{name}"] for name in _OWNER_TABLES)
+        parts = [reader.to_arrow(*(name for name in _OWNER_COLUMNS if name in reader.columns)) for reader in readers]
+        tables.catalogue.lookup_tables[key] = pa.concat_tables(parts, promote_options="permissive")
+    return tables.catalogue.lookup_tables[key]
