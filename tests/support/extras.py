@@ -21,6 +21,7 @@ MODULES_OF_EXTRA = {
     "model": ("openai", "platformdirs"),
     "ocr": ("cv2", "numpy"),
     "pandas": ("pandas",),
+    "pictures": ("rapidocr",),
     "plots": ("matplotlib",),
     "polars": ("polars",),
     "test": ("docx", "hypothesis", "jsonschema", "reportlab"),

@@ -159,7 +159,7 @@ ENTRIES = (
         "picture-not-read",
         "warning",
         "An image or a drawing appears to contain a table or text. Its words are not in the result.",
-        "Look at the cited image. Legible images are read if OCR is installed and --no-ocr is not given.",
+        "Look at the cited image. In a PDF, the extra `pictures` reads legible ones unless --no-ocr is given.",
     ),
     CatalogueEntry(
         "content-not-read",

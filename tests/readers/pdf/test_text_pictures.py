@@ -4,12 +4,9 @@ import pypdfium2
 import pytest
 
 import agendaparse
-from agendaparse.document import Page
 from agendaparse.readers import read
 from agendaparse.readers.scan import availability
-from agendaparse.runtime.ocr_monitor import OcrMonitor, monitoring_ocr
 from tests.readers.pdf.build import pdf_of, text
-from tests.runtime.papers import repeated
 
 needs_ocr_engine = pytest.mark.skipif(availability.ocr_missing() is not None, reason="OCR is not installed")
 
@@ -118,7 +115,7 @@ def test_a_pasted_chart_is_not_reported():
 
 
 @pytest.mark.extended
-@needs_ocr_engine
+@pytest.mark.needs("pictures")
 def test_a_pasted_table_is_recognised():
     pack = agendaparse.parse(report_with(table_picture()))
     assert [(row.ref, row.status) for row in pack.rag_tables[0].rows] == [
@@ -127,23 +124,3 @@ def test_a_pasted_table_is_recognised():
         ("B3", "amber"),
     ]
     assert "ocr-used" in codes(pack)
-
-
-@needs_ocr_engine
-def test_a_page_is_counted_after_its_picture(monkeypatch):
-    events, monitor = [], OcrMonitor()
-    monitor.on_ocr = events.append
-    monkeypatch.setattr("agendaparse.readers.scan.runner.read_page", lambda *_, **__: (Page(1, 9, 9), []))
-    with monitoring_ocr(monitor):
-        read(repeated(report_with(table_picture()), 2), progress=lambda done, _: events.append(done))
-    assert events == [("picture", 0, 2), 1, ("picture", 1, 2), 2, ("picture", 2, 2)]
-
-
-@needs_ocr_engine
-def test_pictures_for_which_there_is_no_time_are_reported():
-    monitor = OcrMonitor()
-    monitor.is_out_of_time = lambda: True
-    with monitoring_ocr(monitor):
-        notes = read(repeated(report_with(table_picture()), 2)).notes
-    assert [note.code for note in notes] == ["ocr-out-of-time", "picture-not-read", "picture-not-read"]
-    assert "2 pictures (PDF pages 1-2)" in notes[0].message

@@ -28,7 +28,8 @@ from agendaparse.readers.pdf.page_counter import PageCounter
 from agendaparse.readers.pdf.pages import open_file, read_pages
 from agendaparse.readers.pdf.rendering import count_pages
 from agendaparse.readers.pdf.tagtree import read_tags
-from agendaparse.readers.pdf.text_pictures import find_text_pictures
+from agendaparse.readers.pdf.text_pictures import TextPicture, find_text_pictures
+from agendaparse.readers.pictures.availability import can_read_pictures
 from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
 from agendaparse.readers.scan.selection import (
     copier_faults,
@@ -37,12 +38,12 @@ from agendaparse.readers.scan.selection import (
     is_garbled,
     is_jumbled,
     needs_ocr,
-    picture_not_read,
     runs_without_stamps,
 )
 from agendaparse.readers.source import Source
 from agendaparse.readers.undecodable import undecodable_notice
 from agendaparse.runtime.interruptions import reraise_interruption
+from agendaparse.utils.extras import install_command
 
 MAX_LISTED = 12  # pages or file names in a message
 LONG_DOCUMENT_PAGES = 100
@@ -82,9 +83,12 @@ def read_pdf(
             all_pages = engine == "pdfplumber"
             notes += reread_with_pdfplumber(file, read, garbled, counter.count_unless_scanned, all_pages=all_pages)
             garbled = _garbled_pages(read, among=numbers if all_pages else garbled)  # only these were read again
+        pictures = find_text_pictures(document, read)
         faults = copier_faults(read)
         if ocr:
-            notes += _read_scans(document, read, garbled, undecodable | faults.keys(), counter, anew=ocr is True)
+            only_pictures = {picture.page.number for picture in pictures if picture.page.is_textless}
+            others = [page for page in read if page.number not in only_pictures]
+            notes += _read_scans(document, others, garbled, undecodable | faults.keys(), counter, anew=ocr is True)
         _check_readable(read, source)
         notes += _unmapped_text([page for page in read if page.number in garbled and page.confidence is None])
         notes += _undecodable_text([page for page in read if page.number not in garbled], undecodable, ocr=bool(ocr))
@@ -95,7 +99,7 @@ def read_pdf(
 
         tags = _read_tags(structure, None if pages is None else set(numbers), notes)
         attach_alt_texts(read, tags)
-        notes += _read_text_pictures(document, read, counter, ocr=bool(ocr))
+        notes += _read_text_pictures(document, read, pictures, counter, ocr=bool(ocr))
         with pdfium_lock():
             properties = read_properties(document.raw, structure)
             outline = read_outline(document.raw)
@@ -170,16 +174,19 @@ def _read_scans(
 
 
 def _read_text_pictures(
-    document: pypdfium2.PdfDocument, pages: list[Page], counter: PageCounter, *, ocr: bool
+    document: pypdfium2.PdfDocument, pages: list[Page], pictures: list[TextPicture], counter: PageCounter, *, ocr: bool
 ) -> list[Notice]:
     """Run OCR on tables and text that are pasted as pictures, or report them."""
-    pictures = find_text_pictures(document, pages)
-    if pictures and ocr and not ocr_missing():
-        from agendaparse.readers.scan.runner import read_pictures
+    pictures = [picture for picture in pictures if picture.page.confidence is None]  # others were read with their page
+    if not pictures or not ocr:
+        return [picture.not_read("OCR is off") for picture in pictures]
+    if not can_read_pictures():
+        reason = f"it needs the extra `pictures` ({install_command('pictures')})"
+        return [picture.not_read(reason) for picture in pictures]
+    from agendaparse.readers.pictures.runner import read_pictures  # slow to import: it loads OpenCV
 
-        counter.count_all(pages, but={page.number for page, _ in pictures})
-        return read_pictures(document, pictures, on_page=counter.count)
-    return [picture_not_read(page, box, "OCR is not installed" if ocr else "OCR is off") for page, box in pictures]
+    counter.count_all(pages, but={picture.page.number for picture in pictures})
+    return read_pictures(document, pictures, on_page=counter.count)
 
 
 def _read_tags(structure: pikepdf.Pdf | None, pages: Container[int] | None, notes: list[Notice]) -> list[Tag]:
@@ -252,8 +259,8 @@ def _page_layer(page: Page) -> TextLayer | None:
     if page.confidence is not None:
         return "ocr"
     scanned = page.mostly_images or page.has_outlined_text
-    if any(not run.hidden for run in (runs_without_stamps(page) if scanned else page.runs)):
+    if any(not run.hidden and not run.from_picture for run in (runs_without_stamps(page) if scanned else page.runs)):
         return "native"
-    if any(run.hidden for run in page.runs):
+    if any(run.hidden or run.from_picture for run in page.runs):
         return "ocr"
     return "none" if scanned else None

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from agendaparse.document import Page
-from agendaparse.readers.pdf.text_pictures import large_pictures
+from agendaparse.readers.pdf.text_pictures import pasted_pictures
 from agendaparse.readers.scan.selection import has_undecodable_text, is_garbled, needs_ocr
 from agendaparse.runtime.progress import Progress
 
@@ -40,4 +40,4 @@ class PageCounter:
 def _may_need_ocr(page: Page) -> bool:
     """A copier's text counts too, because it is judged only when all pages have been read."""
     garbled = is_garbled(page) or has_undecodable_text(page)
-    return needs_ocr(page, garbled=garbled, anew=True) or any(large_pictures(page))
+    return needs_ocr(page, garbled=garbled, anew=True) or any(pasted_pictures(page))

@@ -1,5 +1,6 @@
 """Check whether OCR is installed."""
 
+import os
 from importlib.util import find_spec
 
 from agendaparse.utils.extras import install_command
@@ -14,11 +15,17 @@ def how_to_install_ocr() -> str:
 def ocr_missing() -> str | None:
     """Describe what OCR needs that is not installed; None if nothing is missing."""
     missing = [] if TESSERACT.find() else ["the command `tesseract`"]
-    missing += [f"the module `{name}`" for name in ("numpy", "cv2") if not _is_installed(name)]
+    missing += [f"the module `{name}`" for name in ("numpy", "cv2") if not is_installed(name)]
     return " and ".join(missing) or None
 
 
-def _is_installed(module: str) -> bool:
+def ocr_languages() -> str:
+    """The languages that are asked for, as Tesseract names them ("eng+cym")."""
+    return os.environ.get("AGENDAPARSE_OCR_LANGUAGES") or "eng"
+
+
+def is_installed(module: str) -> bool:
+    """Whether a module could be imported."""
     try:
         return find_spec(module) is not None
     except ValueError:  # another thread is importing OpenCV, whose module has no spec for a moment

@@ -69,7 +69,7 @@ def find_rules(ink: Pixels, dpi: int) -> Rules:
     vertical = [_transposed(rect) for rect in _strokes(transposed, round(MIN_LENGTH * dpi), dpi, mask.T)]
     if len(horizontal) >= 2:
         vertical += _joining_strokes(transposed, horizontal, vertical, dpi, mask)
-    cells = _cells(mask, dpi) if len(horizontal) >= 2 and len(vertical) >= 2 else []
+    cells = find_cells(mask, dpi) if len(horizontal) >= 2 and len(vertical) >= 2 else []
     return Rules(horizontal, vertical, cells, mask)
 
 
@@ -136,7 +136,7 @@ def _is_clear(rect: Rect, inked: NDArray[Any]) -> bool:
     return bool(ink <= (rect.width + 2) * max(bottom - top, 1))
 
 
-def _cells(mask: Pixels, dpi: int) -> list[Rect]:
+def find_cells(mask: Pixels, dpi: int) -> list[Rect]:
     """Return the areas that rules enclose on all sides, in grids of two or more cells."""
     height, width = mask.shape
     gap = round(MAX_GAP * dpi)

@@ -1,33 +1,23 @@
-"""Run OCR on the scanned pages and pasted pictures of a PDF, and put what it reads into the pages."""
+"""Run OCR on the scanned pages of a PDF, and put what it reads into the pages."""
 
 import logging
 from collections.abc import Callable, Collection, Iterator, Sequence
 from concurrent.futures import Future
-from dataclasses import replace
-from functools import partial
 
-import numpy as np
 import pypdfium2
 
 from agendaparse.document import Box, Notice, Page
-from agendaparse.limits import MAX_OCR_PIXELS
-from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.scan.engine import EngineError, OcrEngine
 from agendaparse.readers.scan.image import render
 from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, out_of_time, with_warning
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.pool import read_in_parallel
-from agendaparse.readers.scan.selection import keeps_most_text, picture_not_read, reads_better, runs_without_stamps
+from agendaparse.readers.scan.selection import keeps_most_text, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
 from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.runtime.workers import WorkerPool
 
 logger = logging.getLogger(__name__)
-
-
-PICTURE_DPI = 300
-BORDER_PT = 18.0
-MIN_PICTURE_CONFIDENCE = 80.0  # below this, a picture's words would do more harm to the text around it than good
 
 _Reading = Future[tuple[Page, list[Notice]]]
 
@@ -78,78 +68,6 @@ def read_scans(
             message = f"The language {language!r} is not installed; on Debian it is {package}."
             notices.append(Notice("ocr-language-missing", message))
     return notices
-
-
-def read_pictures(
-    document: pypdfium2.PdfDocument,
-    pictures: Sequence[tuple[Page, Box]],
-    *,
-    on_page: Callable[[Page], None] = lambda _: None,
-) -> list[Notice]:
-    """Add the words and rules of pasted pictures to the pages of real text that they are on.
-
-    Args:
-        document: The open document.
-        pictures: Each picture's page, which is changed in place, and its box.
-        on_page: Called with each page when its last picture is done.
-
-    Returns:
-        For each picture, the engine's confidence or why it was not read.
-    """
-    engine = find_tesseract()
-    if engine is None:
-        return [picture_not_read(page, box, "OCR is not installed") for page, box in pictures]
-    notices: list[Notice] = []
-    last_boxes = {page.number: box for page, box in pictures}
-
-    def start(picture: tuple[Page, Box], pool: WorkerPool) -> _Reading:
-        page, box = picture
-        dpi = int(72 * scale_within(PICTURE_DPI / 72, box.width, box.height, MAX_OCR_PIXELS))
-        rgb = np.asarray(render_page(document, page.number, dpi / 72, box))
-        border = round(BORDER_PT * dpi / 72)  # a table's outer rules are at the very edge of its picture
-        pixels = np.pad(rgb[:, :, ::-1], ((border, border), (border, border), (0, 0)), constant_values=255)
-        return pool.submit(partial(read_page, is_text=True), page.number, pixels, dpi, engine)
-
-    def finish(picture: tuple[Page, Box], future: _Reading) -> None:
-        page, box = picture
-        notices.extend(_finish_picture(page, box, future))
-        if box == last_boxes[page.number]:
-            on_page(page)
-
-    if unread := read_in_parallel(pictures, "picture", start, finish):
-        notices.append(out_of_time("picture", [page.number for page, _ in unread]))
-        notices.extend(picture_not_read(page, box, "time ran out") for page, box in unread)
-    return notices
-
-
-def _finish_picture(page: Page, box: Box, future: _Reading) -> Iterator[Notice]:
-    try:
-        read, _ = future.result()
-    except Exception as error:  # as for a page: a failure costs the picture, not the document
-        reraise_interruption(error)
-        logger.exception("OCR failed on a picture on PDF page %d", page.number)
-        yield picture_not_read(page, box, f"OCR failed ({error})")
-        return
-    if read.ocr_rotation or (read.confidence or 0) < MIN_PICTURE_CONFIDENCE:
-        yield picture_not_read(page, box, "OCR could not make out its words")
-        return
-    _paste(read, page, box.x0 - BORDER_PT, box.top - BORDER_PT)
-    message = f"A picture on PDF page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
-    yield from with_warning(Notice("ocr-used", message, page.number, box), read.confidence or 0)
-
-
-def _paste(picture: Page, page: Page, left: float, top: float) -> None:
-    """Add what was read in a picture to a page, with the picture's top left corner at the given point."""
-
-    def moved(box: Box) -> Box:
-        return Box(box.x0 + left, box.top + top, box.x1 + left, box.bottom + top)
-
-    for run in picture.runs:
-        baseline = run.baseline + (left if run.rotation in (90, 270) else top)
-        page.runs.append(replace(run, box=moved(run.box), baseline=baseline, from_picture=True))
-    for shape in picture.shapes:
-        points = tuple((x + left, y + top) for x, y in shape.points)
-        page.shapes.append(replace(shape, box=moved(shape.box), points=points))
 
 
 def _finish(page: Page, future: _Reading, engine: OcrEngine, anew: bool, faulty: Collection[int]) -> Iterator[Notice]:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
-from agendaparse.document import Box, Notice, Page, Run
+from agendaparse.document import Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.readers.scan.misreadings import find_misreadings
@@ -151,12 +151,6 @@ def runs_without_stamps(page: Page) -> list[Run]:
     """Return the runs of a page without its stamps, which are added to scans too."""
     stamped = bool(page.stamps)
     return [run for run in page.runs if not run.in_xobject and (run.hidden or not stamped)]
-
-
-def picture_not_read(page: Page, box: Box, reason: str) -> Notice:
-    """Return the notice for a picture of a table or of text whose words are not in the result."""
-    message = f"PDF page {page.number} has a picture that looks like a table or text. It was not read: {reason}."
-    return Notice("picture-not-read", message, page.number, box)
 
 
 def reads_better(picture: Sequence[Run], layer: Sequence[Run]) -> bool:

@@ -3,13 +3,13 @@
 Every system packages the command. Bindings would tie us to one version of the library and hold Python's global lock.
 """
 
-import os
 import subprocess
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.hocr import pages_of, words_of
 from agendaparse.readers.html.reader import tree_of
+from agendaparse.readers.scan.availability import ocr_languages
 from agendaparse.readers.scan.engine import EngineError, Pixels, Shape
 from agendaparse.readers.scan.words import Word
 from agendaparse.runtime.interruptions import reraise_interruption
@@ -24,7 +24,7 @@ _MISSING_LANGUAGE = regex.compile(r"Failed loading language '([^'\n]+)'")
 def find_tesseract() -> Tesseract | None:
     """The engine, or None where the command is not installed."""
     command = TESSERACT.find()
-    return Tesseract(command, os.environ.get("AGENDAPARSE_OCR_LANGUAGES") or "eng") if command else None
+    return Tesseract(command, ocr_languages()) if command else None
 
 
 class Tesseract:

@@ -24,6 +24,7 @@ from agendaparse.readers.word.markup import R, W, attribute_of, children_of
 from agendaparse.readers.word.numbering import Numbering
 from agendaparse.readers.word.package import Package, ResourceBudget
 from agendaparse.readers.word.pages import PageBuilder
+from agendaparse.readers.word.pictures import pictured_tables
 from agendaparse.readers.word.runs import RunReader
 from agendaparse.readers.word.sections import PageSection, sections_of
 from agendaparse.readers.word.story import Story
@@ -56,7 +57,9 @@ def read_word(source: Source) -> Document:
     document = Document(source.name, source.sha256, MEDIA_TYPE, cited=False)
     budget = ResourceBudget(source.called)
     with source.stream() as stream:
-        _WordReader(Package(stream, budget)).read(document)
+        package = Package(stream, budget)
+        _WordReader(package).read(document)
+        document.notes += islice(pictured_tables(package), MAX_PROBLEMS)
     document.notes += [Notice("content-not-read", problem) for problem in islice(budget.problems, MAX_PROBLEMS)]
     report_invisible(document, budget.invisible, (run.text for page in document.pages for run in page.runs))
     return document

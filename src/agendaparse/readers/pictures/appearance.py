@@ -1,0 +1,200 @@
+"""Judge what a picture shows, without reading its words.
+
+Photographs, maps, charts and logos are far more common than tables, and OCR takes seconds. So a small grey copy is cut
+at its blank rows and columns (a recursive X-Y cut). Text falls apart into low, dense segments, and a drawing does not.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain, pairwise
+from statistics import median
+from typing import TYPE_CHECKING, Literal
+
+from agendaparse.document import Box
+from agendaparse.utils.grouping import group_consecutive, join_consecutive
+
+if TYPE_CHECKING:
+    from PIL.Image import Image
+
+Content = Literal["table", "text"]
+
+SCALE = 2.0  # pixels in a point, which the lengths in pixels assume
+MAX_PIXELS = 2_000_000
+MIN_WIDTH_PT = 100.0  # of two columns
+MIN_HEIGHT_PT = 24.0  # of two rows
+
+MAX_FLAT_STEP = 2  # of 255, between neighbouring pixels of one colour
+MIN_FLAT_SHARE = 0.6  # of the pixels; a photograph has less
+MIN_CONTRAST = 32  # of 255, between neighbouring pixels at the edge of a stroke
+RULE_RADIUS_PX = 14  # a vertical stroke of twice this length is no part of a letter
+MIN_RULE_LEVEL = 215  # of 255: how much of that length it fills, as other rules cross it
+COLUMN_GAP_PX = 11  # wider than a space
+RULE_GAP_PX = 4  # what is left where a rule was
+TEXT_HEIGHT_PX = (6, 32)
+MIN_TEXT_WIDTH_PX = 5
+MIN_TEXT_DENSITY = 0.13  # the share of a segment's pixels that are edges; a curve has less
+MAX_DRAWN_SHARE = 0.5  # the area of drawings, relative to that of the text
+
+MAX_SPACE = 0.8  # between two words of a cell, in heights
+MIN_ROW_TEXT_PX = 50  # the length of the text in a usual row; the labels of an axis are shorter
+MIN_TABLE_HEIGHT_SHARE = 0.22  # that is in rows with columns; a chart has those only under its plot
+MIN_CELLS = 6
+MIN_TABLE_ASPECT = 12.5  # its width, in heights of its text; the letters of a logo are larger
+MIN_TABLE_SHARE = 0.4  # of the text that is in columns; the rest may be a title, headings and notes
+MIN_TEXT_HEIGHT_SHARE = 0.35
+MIN_TEXT_LINES = 3
+MIN_TEXT_ASPECT = 6  # the length of a usual line of text, in heights; the lines of a logo are shorter
+MAX_SCALE_SHARE = 0.2
+MIN_BARS = 3
+MIN_BAR_PX = 12
+MIN_FILL_CONTRAST = 16  # of 255
+MIN_BAR_FLAT_SHARE = 0.7  # of its pixels; blurred words have less
+
+
+def may_be_table(width: float, height: float) -> bool:
+    """Whether a picture of this size in points has room for a table."""
+    return width >= MIN_WIDTH_PT and height >= MIN_HEIGHT_PT
+
+
+def content_of(picture: Image) -> Content | None:
+    """What a grey picture at `SCALE` shows: a table, other text, or neither."""
+    strokes = _strokes(picture)
+    if strokes is None:
+        return None
+    segments: list[Box] = []
+    drawings: list[Box] = []
+    for box in _cut(strokes):
+        if _is_text(box, strokes):
+            segments.append(box)
+        elif min(box.width, box.height) >= TEXT_HEIGHT_PX[0]:
+            drawings.append(box)
+    if not segments or _area(drawings) > MAX_DRAWN_SHARE * _area(segments):
+        return None
+    rows = _rows(segments)
+    length = median(map(_length, rows))
+    if length < MIN_ROW_TEXT_PX or _has_axis(rows) or _has_bars(picture, rows):
+        return None
+    extent = Box.around(segments)
+    text_height = _area(segments) / _length(segments)
+    if extent.width >= MIN_TABLE_ASPECT * text_height and _is_table(rows, extent):
+        return "table"
+    is_text = len(rows) >= MIN_TEXT_LINES and length >= MIN_TEXT_ASPECT * text_height
+    return "text" if is_text and _height(rows) >= MIN_TEXT_HEIGHT_SHARE * extent.height else None
+
+
+def _is_table(rows: Sequence[Sequence[Box]], extent: Box) -> bool:
+    in_columns = list(_rows_in_columns(rows))
+    cells = list(chain.from_iterable(in_columns))
+    is_most = _area(cells) >= MIN_TABLE_SHARE * _area(chain.from_iterable(rows))
+    return len(cells) >= MIN_CELLS and is_most and _height(in_columns) >= MIN_TABLE_HEIGHT_SHARE * extent.height
+
+
+def _length(boxes: Iterable[Box]) -> float:
+    return sum(box.width for box in boxes)
+
+
+def _height(rows: Iterable[Sequence[Box]]) -> float:
+    return sum(Box.around(row).height for row in rows)
+
+
+def _area(boxes: Iterable[Box]) -> float:
+    return sum(box.width * box.height for box in boxes)
+
+
+def _strokes(picture: Image) -> Image | None:
+    """The sides of all strokes but rules as 255, whatever their colour. None if little of the picture is flat."""
+    from PIL import ImageChops, ImageFilter  # slow to import
+
+    steps = ImageChops.difference(picture, ImageChops.offset(picture, 1, 0))  # horizontal rules leave none
+    if sum(steps.histogram()[: MAX_FLAT_STEP + 1]) < MIN_FLAT_SHARE * picture.width * picture.height:
+        return None
+    faint = _above(steps, MIN_CONTRAST // 2)
+    rules = _above(faint.filter(ImageFilter.BoxBlur((0, RULE_RADIUS_PX))), MIN_RULE_LEVEL)
+    whole_rules = _above(rules.filter(ImageFilter.BoxBlur((1, RULE_RADIUS_PX))), 1)
+    return ImageChops.subtract(_above(steps, MIN_CONTRAST), whole_rules)
+
+
+def _above(picture: Image, level: int) -> Image:
+    return picture.point([0] * level + [255] * (256 - level))
+
+
+def _cut(strokes: Image) -> Iterator[Box]:
+    """Yield the parts of a picture that no blank row and no gap between columns divides."""
+    pending = [Box(0, 0, *strokes.size)]
+    while pending:
+        box = pending.pop()
+        across, down = strokes.crop(box).getprojection()
+        parts = [box._replace(top=box.top + start, bottom=box.top + end) for start, end in _stretches(down, 1)]
+        if parts == [box]:
+            # The lines of headers that are centred in height leave no blank row, and their columns may be close.
+            columns = _stretches(across, COLUMN_GAP_PX if box.height <= TEXT_HEIGHT_PX[1] else RULE_GAP_PX)
+            parts = [box._replace(x0=box.x0 + start, x1=box.x0 + end) for start, end in columns]
+        if parts == [box]:
+            yield box
+        else:
+            pending += parts
+
+
+def _stretches(inked: Sequence[int], gap: int) -> list[tuple[int, int]]:
+    """The start and end of each stretch of ink, where a blank of `gap` pixels separates two."""
+    positions = (at for at, is_inked in enumerate(inked) if is_inked)
+    groups = group_consecutive(positions, lambda group, at: at - group[-1] <= gap)
+    return [(group[0], group[-1] + 1) for group in groups]
+
+
+def _is_text(box: Box, strokes: Image) -> bool:
+    lowest, highest = TEXT_HEIGHT_PX
+    if not lowest <= box.height <= highest or box.width < MIN_TEXT_WIDTH_PX:
+        return False
+    return strokes.crop(box).histogram()[255] >= MIN_TEXT_DENSITY * box.width * box.height
+
+
+def _rows(segments: Iterable[Box]) -> list[list[Box]]:
+    """Group segments into rows of cells. A wrapped label is one cell if a figure is centred beside it."""
+    from_top = sorted(segments, key=lambda box: box.top)
+    bands = group_consecutive(from_top, lambda band, box: any(box.top < other.bottom for other in band))
+    return [join_consecutive(sorted(band), _is_in_cell, lambda *boxes: Box.around(boxes)) for band in bands]
+
+
+def _is_in_cell(cell: Box, box: Box) -> bool:
+    is_wrapped = cell.height > TEXT_HEIGHT_PX[1]  # its lines leave no space that runs through them all
+    return box.x0 - cell.x1 < (RULE_GAP_PX if is_wrapped else MAX_SPACE * min(cell.height, box.height))
+
+
+def _rows_in_columns(rows: Sequence[Sequence[Box]]) -> Iterator[Sequence[Box]]:
+    """The rows that have a gap in line with a gap of the nearest rows with several cells."""
+    rows = [row for row in rows if len(row) > 1]
+    gaps = [[left._replace(x0=left.x1, x1=right.x0) for left, right in pairwise(row)] for row in rows]
+    for index, row in enumerate(rows):
+        near = [gap for other in (*gaps[max(index - 1, 0) : index], *gaps[index + 1 : index + 2]) for gap in other]
+        if any(gap.overlap_x(other) >= RULE_GAP_PX for gap in gaps[index] for other in near):
+            yield row
+
+
+def _has_axis(rows: Sequence[Sequence[Box]]) -> bool:
+    """Whether the upper rows have far less text than a lower row of cells, as the scale has above a chart's labels."""
+    upper, lower = rows[: len(rows) // 2], rows[len(rows) // 2 :]
+    longest = max((_length(row) for row in lower if len(row) > 1), default=0.0)
+    return bool(upper) and median(map(_length, upper)) < MAX_SCALE_SHARE * longest
+
+
+def _has_bars(picture: Image, rows: Sequence[Sequence[Box]]) -> bool:
+    """Whether most rows are beside fills that start at one axis and differ in length, as in a horizontal bar chart."""
+    histogram = picture.histogram()
+    background = histogram.index(max(histogram))
+    middles = (int(Box.around(row).mid_y) for row in rows)
+    bars = {bar for y in middles for bar in _fills(picture.crop((0, y, picture.width, y + 1)), background)}
+    lengths = Counter(start for start, _ in bars)
+    return max(lengths.values(), default=0) >= max(MIN_BARS, len(rows) / 2)
+
+
+def _fills(row: Image, background: int) -> Iterator[tuple[int, int]]:
+    """The start and end of each filled stretch in a row of pixels, in steps that hide their blur."""
+    levels = row.tobytes()
+    is_filled = [abs(level - background) >= MIN_FILL_CONTRAST for level in levels]
+    for start, end in _stretches(is_filled, RULE_GAP_PX):  # the gaps are white letters and rules
+        flat = sum(abs(left - right) <= MAX_FLAT_STEP for left, right in pairwise(levels[start:end]))
+        if flat >= max(MIN_BAR_PX, MIN_BAR_FLAT_SHARE * (end - start)):
+            yield start // RULE_GAP_PX, end // RULE_GAP_PX

@@ -1,0 +1,65 @@
+"""Invented pictures of tables and charts, and reports that they are pasted into."""
+
+import io
+
+import pypdfium2
+from reportlab.graphics.shapes import Circle, Drawing
+from reportlab.lib.colors import HexColor
+from reportlab.lib.utils import ImageReader
+from reportlab.pdfgen.canvas import Canvas
+from reportlab.platypus import Table
+
+DPI = 110  # about that of a screenshot
+GRID = ("GRID", (0, 0), (-1, -1), 0.5, "black")
+ON_THE_RIGHT = ("ALIGN", (1, 0), (-1, -1), "RIGHT")
+WHITE_ON_NAVY = [("BACKGROUND", (0, 0), (-1, 0), "#1f3864"), ("TEXTCOLOR", (0, 0), (-1, 0), "white")]
+RAG = ("#ff0000", "#ffc000", "#00b050")
+RENTS = [["Site", "Plots", "Rent"], ["Fen Meadow", "48", "2,160"], ["Mill Lane", "7", "-395"]]
+
+
+def drawn(width, height, draw):
+    """A picture of what a function draws on a canvas of this size in points."""
+    file = io.BytesIO()
+    canvas = Canvas(file, (width, height))
+    canvas.setFont("Helvetica", 10)
+    draw(canvas)
+    canvas.save()
+    document = pypdfium2.PdfDocument(file.getvalue())
+    picture = document[0].render(scale=DPI / 72).to_pil().convert("RGB")
+    document.close()
+    return picture
+
+
+def table(rows=RENTS, *style, widths=(100, 50, 50)):
+    printed = Table(rows, colWidths=widths, style=list(style))
+    width, height = printed.wrap(0, 0)
+    return drawn(width + 4, height + 4, lambda canvas: printed.drawOn(canvas, 2, 2))
+
+
+def disc(colour):
+    return Drawing(12, 12, Circle(6, 6, 5, fillColor=HexColor(colour), strokeColor=None))
+
+
+def prose():
+    def draw(canvas):
+        for line in range(4):
+            canvas.drawString(4, 50 - 14 * line, "The trust will repair the harbour wall before the winter storms.")
+
+    return drawn(300, 64, draw)
+
+
+def size_of(picture):
+    return picture.width * 72 / DPI, picture.height * 72 / DPI
+
+
+def report(picture, bottom=400, *, size=None, pages=1, has_text=True):
+    file = io.BytesIO()
+    canvas = Canvas(file, (595, 842))
+    width, height = size or size_of(picture)
+    for _ in range(pages):
+        if has_text:
+            canvas.drawString(60, 700, "The committee is asked to note the position, which is set out below.")
+        canvas.drawImage(ImageReader(picture), (595 - width) / 2, bottom, width, height)
+        canvas.showPage()
+    canvas.save()
+    return file.getvalue()

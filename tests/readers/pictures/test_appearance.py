@@ -1,0 +1,93 @@
+"""Tables and text are told from charts, photographs and logos without reading them."""
+
+import pytest
+from PIL import Image
+
+from agendaparse.readers.pictures.appearance import SCALE, content_of
+from tests.readers.pictures.build import GRID, ON_THE_RIGHT, RENTS, WHITE_ON_NAVY, drawn, prose, size_of, table
+
+QUESTION = "Thinking of last summer, what did you make of the opening hours of the lido?"
+
+
+def columns(canvas):
+    canvas.drawString(10, 135, QUESTION)
+    for step in range(5):
+        canvas.drawRightString(50, 30 + 22 * step, f"£{step}0,000")
+        canvas.drawString(70 + 70 * step, 16, f"March 203{step}")
+        canvas.rect(80 + 70 * step, 30, 30, 15 * step + 9, fill=1)
+
+
+def bars(canvas):
+    for step, length in enumerate((21, 83, 196, 100, 45)):
+        canvas.drawRightString(130, 128 - 22 * step, "Rather too short for us")
+        canvas.drawString(142 + length, 128 - 22 * step, f"{length / 4}%")
+        canvas.rect(136, 126 - 22 * step, length, 11, fill=1)
+
+
+def markers(canvas):
+    for step in range(5):
+        canvas.drawRightString(34, 40 + 14 * step, f"{step + 1},000")
+    for step in range(8):
+        canvas.drawString(45 + 48 * step, 24, f"Mar-3{step}")
+        canvas.circle(60 + 48 * step, 57 + 28 * (step % 2), 2.5)
+    canvas.drawString(120, 8, "Actual")
+    canvas.drawString(220, 8, "Target")
+
+
+def logo(canvas):
+    canvas.setFont("Helvetica-Bold", 15)
+    for line, words in enumerate(["Vale      of", "Quar     ley", "Town    Hall"]):
+        canvas.drawString(4, 46 - 19 * line, words)
+
+
+def map_with_key(canvas):
+    for step in range(9):
+        canvas.circle(90, 75, 8 * step + 4)
+    for step in range(4):
+        canvas.drawString(220, 120 - 16 * step, "Flood zone")
+        canvas.drawString(320, 120 - 16 * step, f"{step}.5 m")
+
+
+def judged(picture):
+    width, height = size_of(picture)
+    return content_of(picture.convert("L").resize((round(SCALE * width), round(SCALE * height))))
+
+
+CENTRED_HEADERS = [
+    ["", "Opening\nbudget\n2031", "New\ngrowth", "Savings\nagreed\nearlier"],
+    ["Total", "239", "5", "(2)"],
+]
+
+
+@pytest.mark.parametrize(
+    "picture",
+    [
+        pytest.param(lambda: table(RENTS), id="no rules"),
+        pytest.param(lambda: table(RENTS, GRID, *WHITE_ON_NAVY), id="white on navy"),
+        pytest.param(lambda: table(RENTS, ON_THE_RIGHT, ("BACKGROUND", (0, 1), (-1, -1), "#ccddee")), id="shaded"),
+        pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 3], ON_THE_RIGHT, widths=(55, 60)), id="narrow"),
+        pytest.param(
+            lambda: table(CENTRED_HEADERS, ("VALIGN", (0, 0), (-1, -1), "MIDDLE"), widths=(60, 42, 36, 42)),
+            id="close headers and one row",
+        ),
+    ],
+)
+def test_a_table(picture):
+    assert judged(picture()) == "table"
+
+
+def test_prose_is_text():
+    assert judged(prose()) == "text"
+
+
+@pytest.mark.parametrize("draw", [columns, bars, markers, map_with_key])
+def test_a_chart_or_map_is_neither(draw):
+    assert judged(drawn(440, 150, draw)) is None
+
+
+def test_a_logo_is_no_table():
+    assert judged(drawn(110, 64, logo)) != "table"
+
+
+def test_a_photograph_is_neither():
+    assert content_of(Image.blend(table().convert("L"), Image.effect_noise(table().size, 10), 0.5)) is None

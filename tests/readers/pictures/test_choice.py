@@ -1,0 +1,122 @@
+"""Which pictures are read, by which engine, and what is said of the others. No model is run."""
+
+import io
+
+import pytest
+
+from agendaparse.document import Page
+from agendaparse.readers import read
+from agendaparse.readers.pictures import availability
+from agendaparse.runtime.ocr_monitor import OcrMonitor, monitoring_ocr
+from tests.readers.pictures.build import RENTS, prose, report, table
+from tests.readers.word.build import R, docx, p
+
+PAGE_OF_RENTS = [RENTS[0], *RENTS[1:] * 16]
+WITH_MARGINS = {"bottom": 100, "size": (440, 640), "has_text": False}
+WHOLE_PAGE = {"bottom": 0, "size": (595, 842), "has_text": False}
+
+
+def codes(data, **options):
+    return [note.code for note in read(data, **options).notes]
+
+
+@pytest.fixture
+def engines(monkeypatch):
+    """The engines that are called, of which each finds nothing."""
+    called = []
+
+    def engine(name):
+        return lambda *_, **__: called.append(name) or (Page(1, 9, 9), [])
+
+    monkeypatch.setattr("agendaparse.readers.pdf.ocr_missing", lambda: None)
+    monkeypatch.setattr(availability, "ocr_missing", lambda: None)
+    monkeypatch.setattr("agendaparse.readers.pictures.runner.load_models", lambda _: None)
+    monkeypatch.setattr("agendaparse.readers.pictures.runner.read_picture", engine("models"))
+    for runner in ("pictures", "scan"):
+        monkeypatch.setattr(f"agendaparse.readers.{runner}.runner.find_tesseract", object)
+        monkeypatch.setattr(f"agendaparse.readers.{runner}.runner.read_page", engine(f"Tesseract on {runner}"))
+    return called
+
+
+@pytest.mark.parametrize("bottom", [40, 400, 760])
+def test_a_narrow_table_is_reported_at_any_height(bottom):
+    (note,) = read(report(table(), bottom), ocr=False).notes
+    assert (note.code, note.page, round(note.box.bottom)) == ("picture-not-read", 1, 842 - bottom)
+
+
+@pytest.mark.parametrize(("bottom", "reported"), [(760, 0), (400, 3)])
+def test_a_picture_in_the_margin_of_many_pages_is_a_letterhead(bottom, reported):
+    assert len(codes(report(table(), bottom, pages=3), ocr=False)) == reported
+
+
+@pytest.mark.parametrize(("bottom", "size", "reported"), [(400, None, 1), (40, None, 0), (400, (220, 47), 0)])
+def test_other_text_counts_only_if_it_is_wide_and_in_the_body(bottom, size, reported):
+    assert len(codes(report(prose(), bottom, size=size), ocr=False)) == reported
+
+
+@pytest.mark.needs("pictures")
+@pytest.mark.parametrize(
+    ("place", "languages", "engine"),
+    [
+        ({}, "eng", "models"),
+        ({}, "eng+cym", "Tesseract on pictures"),
+        (WITH_MARGINS, "eng", "models"),
+        (WHOLE_PAGE, "eng", "Tesseract on scan"),
+    ],
+)
+def test_the_engine(engines, monkeypatch, place, languages, engine):
+    monkeypatch.setenv("AGENDAPARSE_OCR_LANGUAGES", languages)
+    read(report(table(PAGE_OF_RENTS, widths=(240, 100, 100)) if place else table(), **place))
+    assert engines == [engine]
+
+
+@pytest.mark.needs("ocr")
+def test_without_the_extra_tesseract_is_not_used(engines, monkeypatch):
+    monkeypatch.setattr(availability, "models_folder", lambda: None)
+    (note,) = read(report(table())).notes
+    assert (note.code, engines) == ("picture-not-read", [])
+    assert "extra `pictures`" in note.message
+
+
+@pytest.mark.needs("pictures")
+def test_a_page_is_counted_after_its_picture(engines):
+    events, monitor = [], OcrMonitor()
+    monitor.on_ocr = events.append
+    with monitoring_ocr(monitor):
+        read(report(table(), pages=2), progress=lambda done, _: events.append(done))
+    assert events == [("picture", 0, 2), 1, ("picture", 1, 2), 2, ("picture", 2, 2)]
+
+
+@pytest.mark.needs("pictures")
+def test_pictures_for_which_there_is_no_time_are_reported():
+    monitor = OcrMonitor()
+    monitor.is_out_of_time = lambda: True
+    with monitoring_ocr(monitor):
+        notes = read(report(table(), pages=2)).notes
+    assert [note.code for note in notes] == ["ocr-out-of-time", "picture-not-read", "picture-not-read"]
+    assert "2 pictures (PDF pages 1-2)" in notes[0].message
+
+
+def png(picture):
+    picture.save(file := io.BytesIO(), "PNG")
+    return file.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "width", "is_reported"),
+    [
+        ("table.png", lambda: png(table()), 204, True),
+        ("words.png", lambda: png(prose()), 300, False),
+        ("damaged.png", lambda: png(table())[:200], 204, False),
+        ("sheet.emf", bytes, 400, True),
+        ("crest.emf", bytes, 120, False),
+    ],
+)
+def test_a_word_file_reports_its_pictures_of_tables(name, content, width, is_reported):
+    drawing = f"""<w:p><w:r><w:drawing>
+      <inline xmlns="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing">
+      <extent cx="{width * 12700}" cy="{62 * 12700}"/>
+      <blip xmlns="http://schemas.openxmlformats.org/drawingml/2006/main" xmlns:r="{R}" r:embed="{name}"/>
+      </inline></w:drawing></w:r></w:p>"""
+    notes = read(docx(p("The rents are below.") + drawing, files={name: content()})).notes
+    assert [note.message.split(" of ")[0] for note in notes] == (["Picture 1"] if is_reported else [])

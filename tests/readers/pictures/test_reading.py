@@ -1,0 +1,72 @@
+"""Small pictures, read with the real models."""
+
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+import agendaparse
+from tests.readers.pictures.build import GRID, ON_THE_RIGHT, RAG, RENTS, WHITE_ON_NAVY, disc, report, table
+
+pytestmark = pytest.mark.needs("pictures")
+
+
+def only_table(pack):
+    (found,) = (found for section in pack.sections for found in section.tables)
+    return found
+
+
+def cells(pack):
+    found = only_table(pack)
+    return [list(row) for row in (found.columns, *found.rows)]
+
+
+def doubts(pack):
+    return [note for note in pack.diagnostics if note.code == "ocr-uncertain"]
+
+
+def test_signs_lone_digits_and_a_white_header_are_read_exactly():
+    rows = [["Service", "2031/32 £m", "Change"], ["Dredging", "-0.4", "1"], ["Pier & wall", "(22.4)", "-"]]
+    red_figures = ("TEXTCOLOR", (1, 1), (1, -1), "red")
+    pack = agendaparse.parse(report(table(rows, GRID, ON_THE_RIGHT, *WHITE_ON_NAVY, red_figures, widths=(80, 70, 50))))
+    assert cells(pack) == rows
+    assert (only_table(pack).from_picture, only_table(pack).colours, doubts(pack)) == (True, (), [])
+
+
+def test_white_gaps_part_coloured_headers():
+    rows = [["Fund", "2030/31", "2031/32", "2032/33"], ["Roof", "1.5", "2.5", "3.5"], ["Hall", "4.5", "5.5", "6.5"]]
+    gaps = ("INNERGRID", (0, 0), (-1, 0), 1.5, "white")
+    assert cells(agendaparse.parse(report(table(rows, *WHITE_ON_NAVY, gaps, widths=(50, 48, 48, 48))))) == rows
+
+
+@pytest.mark.parametrize("has_discs", [False, True])
+def test_a_rag_table_keeps_its_statuses(has_discs):
+    actions = ["Mend the wall", "Open the hall", "Pave the lane"]
+    rows = [[action, disc(colour) if has_discs else "", "Clerk"] for action, colour in zip(actions, RAG, strict=True)]
+    fills = [("BACKGROUND", (1, row), (1, row), colour) for row, colour in enumerate(RAG, 1) if not has_discs]
+    pack = agendaparse.parse(report(table([["Action", "RAG", "Lead"], *rows], GRID, *WHITE_ON_NAVY, *fills)))
+    (found,) = pack.rag_tables
+    assert [(row.title, row.status) for row in found.rows] == list(zip(actions, ["red", "amber", "green"], strict=True))
+    assert (found.from_picture, doubts(pack)) == (True, [])
+
+
+def test_a_cell_with_ink_and_no_text_is_reported_with_its_place(monkeypatch):
+    from agendaparse.readers.pictures.ppocr import Models
+
+    read_line = Models.read_line
+
+    def without_seven(models, pixels):
+        return [letter for letter in read_line(models, pixels) if letter.text != "7"]
+
+    monkeypatch.setattr(Models, "read_line", without_seven)
+    pack = agendaparse.parse(report(table(RENTS, GRID)))
+    assert cells(pack)[2] == ["Mill Lane", "", "-395"]
+    (doubt,) = doubts(pack)
+    x0, top, x1, bottom = doubt.where[0].bbox
+    assert x0 < 306 < x1
+    assert top < 431 < bottom
+
+
+def test_threads_share_the_models():
+    data = report(table(RENTS))
+    with ThreadPoolExecutor(2) as pool:
+        assert list(map(cells, pool.map(agendaparse.parse, [data, data]))) == [RENTS, RENTS]
