@@ -64,6 +64,19 @@ def test_the_year_is_not_taken_from_the_paper():
     assert [figure.year for figure in pack.figures()] == [None]
 
 
+@pytest.mark.parametrize(
+    ("text", "label"),
+    [
+        ("The pier closed in 2030/31. £5m was set aside.", "£5m was set aside."),
+        ("The cost is approx. £5m, which is too much.", None),
+        ("The cost is est. £5m, which is too much.", None),
+        ("Hire of the pavilion. £45.00", None),
+    ],
+)
+def test_a_sentence_may_start_with_its_sum(text, label):
+    assert [(figure.label, figure.year) for figure in pack_of(paragraph(text)).figures()] == [(label or text, None)]
+
+
 def test_a_page_leaves_out_exempt_figures():
     figures = pack_of(paragraph("Piers cost £1."), paragraph("The bid is £2.", exempt=True)).figures()
     assert [figure.exempt for figure in figures] == [False, True]

@@ -5,16 +5,17 @@ from typing import NamedTuple
 
 from agendaparse.errors import UsageError
 from agendaparse.exporters.full_text.passages import Passage, evidence_of_rows, passages_of
-from agendaparse.grammar.numbers.sum_clauses import names_other_time, sums_with_clauses
+from agendaparse.grammar.numbers.sum_clauses import names_other_time, sentences_with_sums, sums_with_clauses
 from agendaparse.grammar.numbers.sums import may_have_sum
 from agendaparse.grammar.numbers.years import find_periods, year_of
-from agendaparse.grammar.sentences import last_sentence, sentences
+from agendaparse.grammar.sentences import last_sentence
 from agendaparse.grammar.tables.cell_labels import SEPARATOR, RowLabel, label_rows
 from agendaparse.grammar.tables.money_columns import read_money
 from agendaparse.models import AgendaPack, Figure, SectionBlock, Table, Where
 from agendaparse.models.citation import Citation
 from agendaparse.models.common import line_span
 from agendaparse.models.navigation import parsed_file
+from agendaparse.runtime.collector import collector_paused
 from agendaparse.tabular.meeting_context import context_of_heading, context_of_pack
 
 MAX_SENTENCE_CHARS = 2000  # a longer text is a list without full stops, and each sum is labelled by its own clause
@@ -96,6 +97,7 @@ def _in_passage(
             yield BlockSums(passage, title, context, exempt, bool(table and table.from_picture), sums)
 
 
+@collector_paused()
 def figures_of(pack: AgendaPack) -> list[Figure]:
     """Return every figure of a pack, in printed order."""
     maker = FigureMaker(pack)
@@ -138,7 +140,7 @@ def _in_prose(block: SectionBlock) -> Iterator[PrintedSum]:
 
 def sums_in_text(text: str, where: tuple[Where, ...] = ()) -> Iterator[tuple[int, PrintedSum]]:
     """Yield each sum of some sentences, with its offset."""
-    for start, sentence in sentences(text) if may_have_sum(text) else ():
+    for start, sentence in sentences_with_sums(text):
         for found, words, year in sums_with_clauses(sentence):
             label = sentence if len(sentence) <= MAX_SENTENCE_CHARS else words
             yield (

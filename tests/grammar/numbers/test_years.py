@@ -9,7 +9,7 @@ from agendaparse.grammar.numbers.years import find_periods, year_of
 @pytest.mark.parametrize(
     "text",
     [
-        "2030/31", "2030-31", "2030–2031", "2030 / 31", "30/31", "FY30-31", "2030/1", "2030 to 2031",
+        "2030/31", "2030-31", "2030–2031", "2030 / 31", "30/31", "FY30-31", "2030/1", "2030 to 2031", "2030/3 1 £000",
         "Plan 2030/31-2033/34 Budget 2030/31", "2030/31 compared with 2029/30",
     ],
 )  # fmt: skip
@@ -23,6 +23,7 @@ def test_a_year_is_written_in_one_way(text):
         "2030", "2030-34", "2030/31 to 2033/34", "2030/31 and 2031/32", "2030/31 budget, 2031/32 plan", "2011-12-05",
         "01/30/31", "2030/31/004", "aged 16-17", "16-17 years", "20-21 March", "10/11", "£20-21", "Rise on 2030/31",
         "2030/31 and later years", "2030/31 onwards £m", "2030/31+", "the under 16/17 team", "application 24/25",
+        "Debt costs (inc 30/31 loans)",
     ],
 )  # fmt: skip
 def test_other_numbers_and_several_years_are_no_year(text):

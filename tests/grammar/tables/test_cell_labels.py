@@ -4,6 +4,8 @@ import pytest
 
 from agendaparse.grammar.tables.cell_labels import label_rows
 
+LONG = "Licences for boats" + ", whatever their size" * 6
+
 
 @pytest.mark.parametrize(
     ("table", "label", "year"),
@@ -20,6 +22,10 @@ from agendaparse.grammar.tables.cell_labels import label_rows
         ("Item|Old|New;Piers|n/a|5", "Piers · New", None),
         ("Item|£;Piers|;Staff|4;Boats|;Fuel|5", "Fuel · £", None),
         ("Item|£;Piers|;Staff|4;Boats|;Staff|5", "Boats · Staff · £", None),
+        ("Item|VAT?|£;Piers||;Staff|N|4;Boats|N|;Staff|N|5", "Boats · Staff · £", None),
+        ("Item|£;Piers|;Staff|4;Oars|n/a;Staff|5", "Piers · Staff · £", None),
+        (f"Item|£;Piers|;Staff|4;{LONG}|;Staff|5", f"{LONG} · Staff · £", None),
+        (f"Item|£;Piers|;Staff|4;Boats|;{LONG}|;Staff|5", "Boats · Staff · £", None),
         ("Item|£;Boats|;Staff|4;|4", "Boats · £", None),
         ("Site|Hire|£;Pier|Day|1;|Week|4;Quay|Day|2;|Week|5", "Quay · Week · £", None),
         ("Item|Budget;|2030/31;|£000;Piers|5", "Piers · Budget 2030/31 £000", "2030/31"),

@@ -9,12 +9,13 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.sums import Sum, find_sums
+from agendaparse.grammar.numbers.sums import Sum, find_sums, may_have_sum
 from agendaparse.grammar.numbers.years import Period, find_periods
-from agendaparse.grammar.sentences import BRACKETS
+from agendaparse.grammar.sentences import BRACKETS, has_finite_verb, sentences
 
 MAX_CLAUSE_CHARS = 160  # on each side of a sum
 
+_STOP_BEFORE_SUM = regex.compile(r"(?<=(?:\p{L}{5}|[\d)])\.)(?<![Aa]pprox\.)\s+(?=£)")  # unlike "est. £5"
 _CLAUSE_END = regex.compile(
     r"""(?x) [;:] | ,(?!\d) | \ [-–]\  | \. \s
     | \b (?: and | but | which | when | while | whilst | whereas | as | because | compared | against | than | rising
@@ -51,6 +52,17 @@ class SumInClause(NamedTuple):
     sum: Sum
     words: str
     year: str | None
+
+
+def sentences_with_sums(text: str) -> Iterator[tuple[int, str]]:
+    """Yield the offset and text of each sentence that may have a sum. One may also start with it: "£5m was spent"."""
+    for offset, sentence in sentences(text) if may_have_sum(text) else ():
+        start = 0
+        for stop in _STOP_BEFORE_SUM.finditer(sentence):
+            if has_finite_verb(sentence[stop.end() : stop.end() + MAX_CLAUSE_CHARS]):  # unlike "Hall hire. £45.00"
+                yield offset + start, sentence[start : stop.start()]
+                start = stop.end()
+        yield offset + start, sentence[start:]
 
 
 def sums_with_clauses(sentence: str) -> list[SumInClause]:

@@ -9,7 +9,8 @@ MAX_SHORT_YEAR = 45
 
 _YEAR = regex.compile(
     r"""(?x) (?=\d) (?<! [\d£] | \d[.,/] | (?<![\d/])\d\d?- )
-    (?: (?P<start> (?:19|20)\d\d ) (?: \ ?[/‐‑–-]\ ? | \ to\ (?=\d{4}) ) (?P<end> (?:19|20)\d\d | \d\d? )
+    (?: (?P<start> (?:19|20)\d\d ) (?: \ ?[/‐‑–-]\ ? | \ to\ (?=\d{4}) )
+        (?P<end> (?:19|20)\d\d | \d (?: \d | \ \d(?![\d.,]) )? )         # a narrow column breaks it: "2026/2 7"
       | (?<! (?i: \b(?: age[ds]? | pages? | para\w* | items? | nos?\.? | minutes? | weeks? | grades? | scp
                        | under | applications? | refs?\.? ) )\  )
         (?P<start> \d\d ) [/‐‑–-] (?P<end> \d\d )                       # "26/27", but not "aged 16-17"
@@ -24,6 +25,7 @@ _OPEN_END = regex.compile(r"(?i) ?\+(?! ?[£\d])| (?:onwards?|(?:and|&) (?:beyon
 _LIST_JOINT = regex.compile(r",? (?:and|&|or) |, ")
 _BASELINE = regex.compile(  # `(?r)` makes `match` start at the end
     r"""(?irx) \b since (?: \ \p{L}+ ){1,8} \ in \                       # "since the plan began in"
+      | \( (?: inc | exc? ) (?: l | luding )? \.? \                      # "Debt costs (incl. 2025/26 loans)"
       | \b (?: from | on | than | since | over | above | below | against | versus | vs?\.? | after | beyond
                     | before | pre | post | prior\ to | compar\w+\ (?: to | with ) )
         (?: \ (?: the | that | its | in | of | for | original | approved | revised ) ){0,3} [\ -]"""
@@ -55,7 +57,7 @@ def find_periods(text: str) -> list[Period]:
     """Return the mentions of financial years in a text, in order."""
     periods: list[Period] = []
     for found in _YEAR.finditer(text):
-        years = _years(found["start"], found["end"])
+        years = _years(found["start"], found["end"].replace(" ", ""))
         if years is None:
             continue
         if _OPEN_END.match(text, found.end()):

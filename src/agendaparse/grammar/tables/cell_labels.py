@@ -18,6 +18,7 @@ SEPARATOR = " · "
 MAX_CODE_CHARS = 2  # of a row's name that means nothing without its header: "D" under "Band"
 
 _NO_WORDS = regex.compile(r"(?i)\W*|n/?a|nil|tb[ac]")
+_FLAG = regex.compile(r"(?i)[a-z]|yes|no")
 _CALENDAR_YEAR = regex.compile(r"(?:19|20)\d\d")
 
 
@@ -85,17 +86,23 @@ def _is_formatted_amount(text: str) -> bool:
 
 
 def _groups(rows: Sequence[Sequence[str]], starts: Sequence[int | None]) -> Iterator[str]:
-    """The heading that each row is under: a row with only that text, or a first cell that spans several rows."""
+    """The heading that each row is under: a row with only that text, or a first cell that spans several rows.
+
+    Such a row may also have a flag, such as "Y" under "VAT?". A long text straight after a heading is a note on it.
+    """
     heading = ""
     spanning = ""
+    follows_heading = False
     for row, start in zip(rows, starts, strict=True):
-        texts = list(filter(None, row))
+        texts = [text for column, text in enumerate(row) if text and not (column and _FLAG.fullmatch(text))]
         has_second_name = len(row) > 1 and any(map(str.isalpha, row[1]))
-        if start is None and len(texts) == 1:
-            heading = texts[0] if len(texts[0]) <= MAX_LABEL_CHARS else heading  # a longer text is a note
+        is_heading = start is None and len(texts) == 1
+        if is_heading:
+            heading = heading if follows_heading and len(texts[0]) > MAX_LABEL_CHARS else texts[0]
             spanning = ""
         elif row and row[0]:
             spanning = row[0] if has_second_name else ""
+        follows_heading = is_heading
         yield spanning if spanning and has_second_name and not row[0] else heading
 
 
