@@ -6,6 +6,8 @@ import pytest
 
 from agendaparse import models as m
 from agendaparse.display import wording
+from agendaparse.display.wording import citation_line
+from agendaparse.models.citation import Citation
 
 MAY, JUNE = dt.date(2031, 5, 6), dt.date(2031, 6, 3)
 
@@ -77,3 +79,16 @@ def test_a_reason_for_review_has_the_first_warning_of_its_code():
     diagnostics = [m.Diagnostic(code="field-missing", severity=severity, message=text) for severity, text in found]
     line = wording.needs_review(["field-missing", "nobody-present"], wording.first_messages(diagnostics))
     assert line == "Needs review: No date was found (field-missing); nobody-present"
+
+
+@pytest.mark.parametrize(
+    ("place", "text"),
+    [
+        ({"page": 4, "label": "2"}, "a.pdf, p. 2 (PDF p. 4)"),
+        ({"page": 4}, "a.pdf, PDF p. 4"),
+        ({"lines": (1, 19)}, "a.pdf, lines 1-19"),
+        ({}, "a.pdf"),
+    ],
+)
+def test_a_view_words_a_citation_as_it_does_any_evidence(place, text):
+    assert citation_line(Citation("0" * 64, "a.pdf", **place)).text.replace("\xa0", " ") == text

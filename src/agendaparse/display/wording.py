@@ -18,7 +18,7 @@ from agendaparse.models import (
     Where,
 )
 from agendaparse.models.citation import Citation
-from agendaparse.models.common import Record
+from agendaparse.models.common import Record, describe_lines
 from agendaparse.models.context.parents import origin_of, warning_codes
 from agendaparse.models.navigation import file_name
 from agendaparse.utils.plurals import plural
@@ -209,10 +209,10 @@ def pages_line(citations: Sequence[Citation]) -> Line:
     first = citations[0]
     in_file = (cited for cited in citations if (cited.pack, cited.page_file) == (first.pack, first.page_file))
     labels = {cited.page: cited.label for cited in in_file if cited.page}
-    if len(labels) < 2:
-        place = page_name(first.page, first.label, first.lines[0] if first.lines else None)
-    else:
+    if len(labels) > 1:
         place = _pages_name(labels, ", ")
+    else:
+        place = describe_lines(first.lines) if first.lines else page_name(first.page, first.label)
     file = str(replace(first, page=None, lines=None, url=None))
     return Line(f"{file}, {place}" if place else file, "faint", first.link)
 
