@@ -148,7 +148,8 @@ def _is_text(box: Box, strokes: Image) -> bool:
     lowest, highest = TEXT_HEIGHT_PX
     if not lowest <= box.height <= highest or box.width < MIN_TEXT_WIDTH_PX:
         return False
-    return strokes.crop(box).histogram()[255] >= MIN_TEXT_DENSITY * box.width * box.height
+    edges: int = strokes.crop(box).histogram()[255]
+    return edges >= MIN_TEXT_DENSITY * box.width * box.height
 
 
 def _rows(segments: Iterable[Box]) -> list[list[Box]]:

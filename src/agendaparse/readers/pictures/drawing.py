@@ -34,7 +34,7 @@ def background_of(pixels: Pixels, dpi: int) -> Pixels:
 def contrast_of_marks(pixels: Pixels, background: Pixels, dpi: int) -> Pixels:
     """How much each pixel of a letter or rule differs from its background, be it darker or lighter."""
     side = max(round(MAX_STROKE * dpi), 3) | 1
-    stroke = np.ones((side, side), np.uint8)
+    stroke: Pixels = np.ones((side, side), np.uint8)
     dark, light = (cv2.morphologyEx(pixels, operation, stroke) for operation in (cv2.MORPH_BLACKHAT, cv2.MORPH_TOPHAT))
     # The median rounds the corners of fills, which are not thin. The gaps between letters are thin, but background.
     darker = np.minimum(cv2.subtract(background, pixels), dark)
@@ -88,7 +88,8 @@ def _steps(pixels: Pixels) -> Pixels:
 def _is_letters(rule: Rect, strength: Pixels, in_text: NDArray[np.bool_]) -> bool:
     """Whether a vertical stroke is letters, one above the other, that their blur joins. A rule is even."""
     middle = slice(rule.top, rule.bottom), (rule.x0 + rule.x1 - 1) // 2
-    weak, strong = np.quantile(strength[middle], (0.1, 0.75))
+    weak = np.quantile(strength[middle], 0.1)
+    strong = np.quantile(strength[middle], 0.75)
     return bool(in_text[middle].mean() >= MIN_SHARE_IN_TEXT and weak < MIN_EVENNESS * strong)
 
 
