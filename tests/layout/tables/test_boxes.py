@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse.document import Block, Box, Shape, Table, Tag
 from agendaparse.layout.charts import plot_areas
 from agendaparse.layout.stages import lay_out
+from agendaparse.pipeline.layout import MEETING_WORDING
 from tests.layout.build import document
 from tests.layout.tables.build import Canvas, Tagger, texts_of
 
@@ -17,7 +18,7 @@ PROSE = "The fees of the harbour were last raised in the spring, and its income 
 def laid_out(canvas, *tags):
     source = document(canvas.page)
     source.tags = [Tag("Document", list(tags))]
-    return lay_out(source).pages[0].items
+    return lay_out(source, MEETING_WORDING).pages[0].items
 
 
 def outline(items):

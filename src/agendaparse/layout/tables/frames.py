@@ -8,32 +8,32 @@ from dataclasses import replace
 from itertools import groupby
 
 from agendaparse.document import Tag
-from agendaparse.grammar.tables.inner_tables import is_table_in_form
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.tagged_cells import RunsAt, tagged_rows
 from agendaparse.layout.tagged import tables_in
+from agendaparse.layout.wording import Wording
 
 MIN_ROWS_OF_FIGURES = 2
 
 _Row = tuple[list[Tag], bool]  # its cells, and whether it is in the table's THead
 
 
-def open_frames(tag: Tag, runs_at: RunsAt) -> None:
+def open_frames(tag: Tag, runs_at: RunsAt, wording: Wording) -> None:
     """Turn each frame at or below an element into a group of paragraphs and tables. The tree is changed."""
     if tag.role == "Table":
         rows = list(tagged_rows(tag))
         framing = {id(cells) for cells, _ in rows if _frames_table(cells, rows, runs_at)}
         if framing:
             tag.children = [*_parts(rows, framing, runs_at)]
-        elif inner := _take_inner_tables(rows, runs_at):
+        elif inner := _take_inner_tables(rows, runs_at, wording):
             tag.children = [replace(tag), *inner]
         else:
             return
         tag.role = "Div"
     for child in tag.children:
         if isinstance(child, Tag):
-            open_frames(child, runs_at)
+            open_frames(child, runs_at, wording)
 
 
 def _frames_table(cells: Sequence[Tag], rows: Sequence[_Row], runs_at: RunsAt) -> bool:
@@ -62,14 +62,14 @@ def _parts(rows: Sequence[_Row], framing: set[int], runs_at: RunsAt) -> Iterator
             yield Tag("Table", [*parts])
 
 
-def _take_inner_tables(rows: Sequence[_Row], runs_at: RunsAt) -> list[Tag]:
+def _take_inner_tables(rows: Sequence[_Row], runs_at: RunsAt, wording: Wording) -> list[Tag]:
     """Remove the tables of figures from the cells of a form, and return them."""
     found = []
     for cells, _ in rows:
         for answer in cells[1:]:
             for inner in list(tables_in(answer)):
                 texts = ([_text(cell, runs_at) for cell in row] for row, _ in tagged_rows(inner))
-                if is_table_in_form(_text(cells[0], runs_at), _text(answer, runs_at), texts):
+                if wording.is_table_in_form(_text(cells[0], runs_at), _text(answer, runs_at), texts):
                     found.append(replace(inner))
                     inner.role = "Div"
                     inner.children = []
