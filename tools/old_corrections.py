@@ -1,6 +1,6 @@
 """Make corrections from the results of each release, and apply them to today's results.
 
-    python -m tools.old_corrections [--every N] [COMMIT ...]
+    python -m tools.old_corrections [--every N] [COMMIT_OR_SOURCE_TREE ...]
 
 Each record that has changed since the release is deleted, and has its text, person or last cell corrected. The exit
 code is 1 if a correction fails without a warning. The old results are kept in build/old-results.
@@ -13,6 +13,7 @@ import subprocess
 import sys
 from collections import Counter
 from functools import cache
+from pathlib import Path
 
 import agendaparse
 from agendaparse.corrections import Change, correct
@@ -45,7 +46,7 @@ for paper, result in zip(sys.argv[1::2], sys.argv[2::2]):
 
 def old_results(commit, chosen):
     """Yield each paper that a release could parse, with its result."""
-    folder = ROOT / "build" / "old-results" / commit
+    folder = ROOT / "build" / "old-results" / Path(commit).name
     folder.mkdir(parents=True, exist_ok=True)
     files = {paper.path: folder / f"{paper.name.replace('/', '-')}.json" for paper in chosen}
     if missing := [name for paper, file in files.items() if not file.exists() for name in (paper, file)]:

@@ -227,7 +227,7 @@ def test_a_coloured_table_outside_any_report_is_shown_with_its_section(browser: 
     (tmp_path / "lone.html").write_text(agendaparse.review(pack), "utf-8")
     browser.get((tmp_path / "lone.html").as_uri() + "#sections[0].blocks[0].table.rows")
     assert browser.find_element("css selector", "td[title=red]").is_displayed()
-    assert ">(red)<" in pack._repr_html_()
+    assert '<td title="red"' in pack._repr_html_()
 
 
 def test_a_text_keeps_its_headings_and_tables_and_a_vote_only_its_counts(browser: Any, tmp_path: Path) -> None:
