@@ -39,6 +39,7 @@ def corrected(pack, path, value):
         (PRINTED, SENTENCE, SENTENCE.replace("old ", ""), PRINTED.replace("old ", "")),
         (PRINTED, SENTENCE, SENTENCE.replace("old pier", "oldpier"), PRINTED.replace("old pier", "oldpier")),
         ("Cllr Srnith moved it.", "Srnith", "Smith", "Cllr Smith moved it."),
+        ("Hall £10 Old lamps £48", "Hall £10; Old lamps £48", "Hall £10; Old ramps £48", "Hall £10 Old ramps £48"),
         ("Target: 3 days", "3", "8", "Target: 8 days"),
         ("to meet again in May", "to meet again in May", "to meet again in June", "to meet again in June"),
         (f"{SENTENCE} {SENTENCE}", SENTENCE, SENTENCE.replace("4", "9"), f"{SENTENCE} {SENTENCE}".replace("4", "9")),
@@ -171,3 +172,10 @@ def test_a_figure_of_a_rag_row_is_corrected_in_its_cells_and_its_section(field, 
     pack = corrected(parsed, f"rag_tables[0].rows[0].{field}", value)
     assert pack.rag_tables[0].rows[0].cells["Actual"] == "88"
     assert pack.sections[0].tables[0].rows == (("Boats sold", "38", "38"), ("Berths let", "40", "88"))
+
+
+def test_a_rag_row_that_is_printed_as_a_tile_is_corrected_in_its_section():
+    blocks = [m.SectionBlock(kind="paragraph", text=text) for text in ("Berths let", "38", "Target 40")]
+    rag_table = m.RagTable(rows=[m.RagRow(title="Berths let", actual="38", cells=CELLS)])
+    parsed = report(*blocks).model_copy(update={"rag_tables": (rag_table,)})
+    assert corrected(parsed, "rag_tables[0].rows[0].actual", "88").sections[0].blocks[1].text == "88"

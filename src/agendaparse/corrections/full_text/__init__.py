@@ -67,8 +67,8 @@ class _TextChanges:
         if name in _TABLE_FIELDS and "colours" in found.record:
             self._follow_table(found, name, value)
         elif name == "cells":
-            if changed_cells(field, read, value):
-                self._follow_row(found, [value[column] for column in read])
+            for (column,), text in (changed_cells(field, read, value) or {}).items():
+                self._follow_row(found, [value[own] for own in read], name, read[column], _text_of(text))
         elif is_as_printed(name) and not self._is_other_passage(found, name, _text_of(value)):
             self._follow_field(found, name, _text_of(read), _text_of(value))
 
@@ -85,22 +85,23 @@ class _TextChanges:
             if old != new:
                 self._replace(copies, name, _text_of(old), _text_of(new))
 
-    def _follow_row(self, found: Found, row: Sequence[str]) -> None:
-        """Follow the new `cells` of a record that was read from one row of a table, such as a RAG row."""
+    def _follow_row(self, found: Found, row: list[str], name: str, read: str, value: str) -> None:
+        """Follow the new `cells` of a record such as a RAG row. If no table has them, follow the words of its field."""
         blocks = self._places.blocks_of(found)
-        read = list(found.record["cells"].values())
-        if printed := find_row(blocks, [read], 0):
+        parsed_row = list(found.record["cells"].values())
+        if printed := find_row(blocks, [parsed_row], 0):
             table, index = printed
-            cells = changed_cells(("cells",), read, list(row)) or {}
+            cells = changed_cells(("cells",), parsed_row, row) or {}
             self._cells |= {(*table.steps, "rows", index, *column): text for column, text in cells.items()}
         else:
-            self._replace([texts_of(blocks)], "cells", _text_of(read), _text_of(list(row)))
+            self._replace([texts_of(blocks)], name, read, value)
 
     def _follow_field(self, found: Found, name: str, read: str, value: str) -> None:
         cells = dict(texts_in(found.record.get("cells"), (*found.steps, "cells")))
         if in_cells := self._replace([cells], name, read, value):
             by_cell = group_by(in_cells, lambda replacement: replacement.steps)
-            self._follow_row(found, [replaced(text, by_cell.get(steps, ())) for steps, text in cells.items()])
+            row = [replaced(text, by_cell.get(steps, ())) for steps, text in cells.items()]
+            self._follow_row(found, row, name, read, value)
         else:
             self._replace([texts_of(self._places.blocks_of(found)), *self._places.copies_of(found)], name, read, value)
 

@@ -18,7 +18,8 @@ MIN_LIKENESS: Final = 0.5  # the share of tokens or characters that a misreading
 MAX_STRAY_TOKENS: Final = 2  # that a correction removes from the text; more are printed, but are not of this record
 MIN_MATCHED_TOKENS: Final = 6  # that identify a place in the text, if the value has as many
 
-_TOKEN: Final = re.compile(r"\w+(?:[.,]\d\w*)*|\S")  # "pier", "4,120.50", "1.2m", "£"
+# "pier", "4,120.50", "1.2m" or "£". A semicolon is none, because a record may join the lines of a list with it.
+_TOKEN: Final = re.compile(r"\w+(?:[.,]\d\w*)*|[^\s;]")
 
 
 class Replacement(NamedTuple):
