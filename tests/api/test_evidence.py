@@ -89,6 +89,7 @@ def alphanumeric(text: str) -> str:
     return "".join(WORD.findall(unicodedata.normalize("NFKC", text).casefold()))
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_cited_text_is_under_its_box(path: Path) -> None:
     pack = parsed(path)
@@ -125,6 +126,7 @@ def test_cited_text_is_under_its_box(path: Path) -> None:
     assert not wrong, f"{len(wrong)} of {seen} values are not under their boxes:\n" + "\n".join(wrong[:20])
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_every_record_is_cited(path: Path) -> None:
     pack = parsed(path)
@@ -134,6 +136,7 @@ def test_every_record_is_cited(path: Path) -> None:
             assert record.where, f"{record!r} has no citation"
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_every_page_is_in_one_section(path: Path) -> None:
     pack = parsed(path)
@@ -141,6 +144,7 @@ def test_every_page_is_in_one_section(path: Path) -> None:
     assert pages == list(range(1, (pack.source.page_count or 0) + 1))
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_no_word_of_a_page_is_lost(path: Path) -> None:
     """Each word PDFium reads on a page is in a block, a table cell, the furniture or the struck-through texts."""
@@ -179,6 +183,7 @@ def test_parsing_twice_gives_the_same_answer() -> None:
     assert agendaparse.parse(path).to_json() == agendaparse.parse(path).to_json()
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_no_extractor_fails(path: Path) -> None:
     assert [one.message for one in parsed(path).diagnostics if one.code == "extractor-failed"] == []

@@ -1,5 +1,7 @@
 """Invented papers as Markdown, and an archive of them that is built without worker processes."""
 
+from functools import cache
+
 import agendaparse
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
@@ -36,12 +38,17 @@ def saved_page(*items, date="Tuesday, 4th June, 2030"):
     )
 
 
+@cache
+def parsed(text, form=None):
+    """Many cases share some of their papers, so each is parsed once."""
+    return agendaparse.parse(text.encode(), form=form)
+
+
 def archive_of(folder, papers, council=None):
     """Add some papers, given as path → text, to the archive in a folder."""
     store = open_store(folder, create=True)
     rows = [
-        store_pack(store, agendaparse.parse(text.encode()), f"/srv/{path}")
-        | {"name": path.rpartition("/")[2], "council": council}
+        store_pack(store, parsed(text), f"/srv/{path}") | {"name": path.rpartition("/")[2], "council": council}
         for path, text in papers.items()
     ]
     write_chunk(store, new_chunk(), rows)

@@ -21,7 +21,7 @@ COUNTY, BOROUGH, PARISH = "Kent County Council", "Southwark Council", "Steep Par
 QUERY = re.compile(r"^##+ ([^\n]+)\n(?:(?!^#).)*?^```sql\n(.*?)```", re.M | re.S)
 QUERIES = dict(QUERY.findall((ROOT / "docs/queries.md").read_text("utf8")))
 
-pytestmark = [pytest.mark.extended, pytest.mark.real_papers]
+pytestmark = [pytest.mark.extended, pytest.mark.release, pytest.mark.real_papers]
 
 
 @pytest.fixture(scope="module")

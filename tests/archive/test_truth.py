@@ -15,7 +15,7 @@ from tests.archive.truth import Gold, normalise, true_answers
 from tests.support.corpus import has_text, parsed
 from tools.accuracy.papers import Paper, papers
 
-pytestmark = pytest.mark.extended
+pytestmark = [pytest.mark.extended, pytest.mark.release]
 
 SLOW = (".doc", ".rtf")  # these need LibreOffice
 SUITES = {"packs", *(f"round {number}" for number in range(1, 7))}  # their gold has every field that is queried

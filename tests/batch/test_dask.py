@@ -40,6 +40,7 @@ def run_on(cluster, folder, out, **options):
     return run_batch([str(folder)], out, engine="dask", cluster=address, progress=Progress(), **LIMITS, **options)
 
 
+@pytest.mark.release
 def test_losing_a_dask_worker_gives_the_same_archive(cluster, tmp_path):
     out, samples = tmp_path / "archive", few_samples()
     with ThreadPoolExecutor(1) as pool:

@@ -88,6 +88,7 @@ def failing(call, root, fails=None):
         yield counts
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("call", CALLS)
 @pytest.mark.parametrize("command", [upgrade_and_add, remove])
 def test_an_error_loses_nothing(root, command, call):

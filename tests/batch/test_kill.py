@@ -53,6 +53,7 @@ def assert_all_exit(processes):
             wait_for(lambda process=process: process.status() == psutil.STATUS_ZOMBIE)
 
 
+@pytest.mark.release
 @needs_signals
 def test_kill_9_loses_and_duplicates_nothing(engine, tmp_path, monkeypatch):
     out, samples = tmp_path / "archive", few_samples()

@@ -100,6 +100,7 @@ def rename_the_chunk(path):
     path.write_text(path.read_text().replace(path.stem, f"b{path.stem[1:]}"))
 
 
+@pytest.mark.release
 def test_each_file_in_turn_is_deleted_or_truncated(batch, archive, papers, tmp_path):
     delete_replaced(open_store(archive), load_catalogue(open_store(archive)))
     expected = facts(archive)

@@ -2,7 +2,7 @@
 
 import pytest
 
-pytestmark = pytest.mark.extended
+pytestmark = [pytest.mark.extended, pytest.mark.release]
 
 CELL = """
 import agendaparse

@@ -92,6 +92,7 @@ def test_ctrl_c_stops_a_run_whose_engine_never_reports_cancellation(tmp_path: Pa
     assert run_batch([str(papers)], tmp_path / "archive", engine=SilentEngine(), progress=Progress()).interrupted
 
 
+@pytest.mark.release
 @pytest.mark.cluster
 @pytest.mark.skipif(find_spec("ray") is None, reason="needs agendaparse[ray]")
 def test_a_run_on_ray_stops_at_ctrl_c_resumes_and_uses_a_profile(tmp_path: Path, start_with_cluster) -> None:

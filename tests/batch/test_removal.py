@@ -293,6 +293,7 @@ def test_copies_in_another_folder_are_named_and_kept(synced):
     assert "Removed, but the text may still be in" in result.output
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("source", MEETINGS)
 def test_the_archive_is_as_if_it_never_had_the_paper(source, archive, tmp_path):
     add(archive, MEETINGS)
@@ -377,6 +378,7 @@ def after_each_change(monkeypatch, call):
     monkeypatch.setattr(Store, "remove", watched(Store.remove))
 
 
+@pytest.mark.release
 def test_a_removal_that_is_killed_at_any_point_can_be_repeated(archive, tmp_path, monkeypatch):
     monkeypatch.setattr(lock, "_TAKEOVER_SECONDS", 0)
     add(archive, {source: MEETINGS[source] for source in ("/a/agenda.md", "/a/draft.md")} | {"/a/june.md": WITHDRAWN})

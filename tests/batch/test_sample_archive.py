@@ -18,7 +18,7 @@ from fixtures.archive.facts import COUNCILS
 from tests.batch.archives import files, table
 from tests.batch.samples import LIMITS, archive_of
 
-pytestmark = pytest.mark.extended
+pytestmark = [pytest.mark.extended, pytest.mark.release]
 
 
 @pytest.fixture(scope="module")

@@ -40,6 +40,7 @@ def misreadings(kind, write, seeds):
             yield f"seed {seed}, {page_break}: {paper.printed!r}\n    gave {found}"
 
 
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("write", [html, pdf])
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_list_is_read_whole(kind, write, pytestconfig):

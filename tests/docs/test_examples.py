@@ -87,7 +87,7 @@ def test_inspect_prints_what_its_page_shows():
     assert doctest.OutputChecker().check_output(shown, printed, doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_mypy_accepts_the_examples_and_rejects_a_misspelt_name(tmp_path):
     for page, blocks in EXAMPLES.items():
         module = "example_" + re.sub(r"\W", "_", page)

@@ -32,6 +32,7 @@ def test_the_notebook_runs_and_its_outputs_are_current(maker, tmp_path: Path) ->
     assert shown[1].count(["image/png"]) == 5
 
 
+@pytest.mark.release
 def test_the_notebook_runs_on_a_paper_without_a_meeting(maker, tmp_path: Path) -> None:
     (tmp_path / "papers").mkdir()
     (tmp_path / "papers/survey.md").write_text("# Survey\n\nThe leisure centre is damp.\n", "utf-8")

@@ -56,7 +56,7 @@ def test_its_program_writes_each_decision_of_an_archive(tmp_path):
     ]
 
 
-@pytest.mark.extended
+@pytest.mark.release
 @pytest.mark.parametrize(
     "command",
     [

@@ -35,6 +35,7 @@ def site(browser, tmp_path_factory):
         server.shutdown()
 
 
+@pytest.mark.release
 def test_the_site_can_be_searched_and_its_tables_fit_the_screen(browser, site):
     """This is one test so that parallel workers do not each build the site."""
     from selenium.webdriver.support import ui

@@ -5,7 +5,7 @@ import pytest
 from tools.accuracy import answers
 from tools.folders import REAL_PAPERS
 
-pytestmark = pytest.mark.extended
+pytestmark = [pytest.mark.extended, pytest.mark.release]
 
 TARGETS = {
     "timelines": "--min-precision 0.85 --min-recall 0.8",

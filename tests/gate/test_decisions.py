@@ -21,6 +21,7 @@ def score(capsys):
     return run
 
 
+@pytest.mark.release
 def test_the_decisions_of_real_minutes_are_found(score):
     assert "principal councils" in score(decisions, "minutes.jsonl", f"--root={REAL_PAPERS}")
 

@@ -19,6 +19,7 @@ from tools.accuracy.scoring import Evaluation, skip_without_ocr
 
 PAPERS = papers()
 SUITES = floors.by_suite(PAPERS)
+KINDS_OF_WIDE_PAPERS = ("kind only", "date only")
 
 
 def marks_of(suite):
@@ -40,11 +41,22 @@ def test_a_paper_stays_near_its_floor(paper):
     ("suite", "members"), [pytest.param(name, SUITES[name], id=name, marks=marks_of(name)) for name in SUITES]
 )
 def test_each_kind_of_fact_stays_near_its_floor(suite, members):
-    skip_without_ocr(*members)
+    with_facts = [paper for paper in members if not paper.wide]
+    skip_without_ocr(*with_facts)
     recorded = read_floors().get(suite, {})
     assert recorded.get("gold") == floors.gold_hash(members), "the gold facts changed: run `make floors`"
     allowance = FOR_A_KIND_IN_FIXTURES if suite in INVENTED_SUITES else FOR_A_KIND
-    assert shortfalls(floors.total(map(points_of, members)), recorded["kinds"], allowance) == []
+    expected = {kind: floor for kind, floor in recorded["kinds"].items() if kind not in KINDS_OF_WIDE_PAPERS}
+    assert shortfalls(floors.total(map(points_of, with_facts)), expected, allowance) == []
+
+
+@pytest.mark.release
+@pytest.mark.parametrize("suite", sorted({paper.suite for paper in PAPERS if paper.wide}))
+def test_the_papers_with_only_a_kind_and_date_stay_near_their_floors(suite):
+    members = [paper for paper in SUITES[suite] if paper.wide]
+    skip_without_ocr(*members)
+    expected = {kind: read_floors()[suite]["kinds"][kind] for kind in KINDS_OF_WIDE_PAPERS}
+    assert shortfalls(floors.total(map(points_of, members)), expected, FOR_A_KIND) == []
 
 
 def test_papers_have_distinct_names():

@@ -18,6 +18,7 @@ TARGETS = {  # the shares of papers found, of facts kept and of papers under the
 RAG_ROWS = pytest.approx(57, abs=2)  # of the reference pack, whose text is damaged
 
 
+@pytest.mark.release
 @pytest.mark.parametrize("form", TARGETS)
 def test_a_real_paper_in_a_pack_gives_what_it_gives_alone(form):
     limits = "--min-found {} --min-kept {} --min-attached {} --max-false {}".format(*TARGETS[form]).split()

@@ -18,9 +18,11 @@ def test_a_sample_of_the_packs():
     assert score(f"--every 40 {TARGETS}") == 0
 
 
+@pytest.mark.release
 def test_all_packs():
     assert score(f"--min-form 0.93 {TARGETS}") == 0
 
 
+@pytest.mark.release
 def test_each_part_alone():
     assert score("--parts --min-facts 0.96") == 0

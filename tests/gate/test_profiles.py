@@ -5,7 +5,7 @@ import pytest
 from tools.accuracy import profiles
 from tools.folders import REAL_PAPERS
 
-pytestmark = pytest.mark.extended
+pytestmark = [pytest.mark.extended, pytest.mark.release]
 
 # The gold facts of these agendas give some items no title, so the scorer would tell the profile to ignore real items.
 WITHOUT_TITLES = "agenda-(?:2013-03-11|2018-11-12|2020-05-04)"

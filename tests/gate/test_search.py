@@ -5,7 +5,7 @@ import pytest
 from tools.accuracy import search
 from tools.folders import REAL_PAPERS
 
-pytestmark = pytest.mark.extended
+pytestmark = [pytest.mark.extended, pytest.mark.release]
 
 
 @pytest.mark.real_papers

@@ -7,7 +7,7 @@ from tools.accuracy.papers import papers_in
 from tools.accuracy.scoring import evaluate
 from tools.folders import REAL_PAPERS
 
-pytestmark = pytest.mark.extended
+pytestmark = [pytest.mark.extended, pytest.mark.release]
 
 MIN_CLEAN, MAX_SILENTLY_WRONG = 0.80, 0.04  # shares of the papers
 MAX_FLAGGED = 0.15  # share of the clean papers

@@ -51,6 +51,7 @@ def test_the_pack_gives_its_expected_facts():
     assert not pack.needs_review
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", EDITS)
 def test_one_edit(name):
     text = edited(PACK, [name])
@@ -58,11 +59,13 @@ def test_one_edit(name):
     assert differences(EXPECTED, facts_of(parse_text(text))) == []
 
 
+@pytest.mark.sample(every=10)
 @pytest.mark.parametrize("names", [some_edits(seed) for seed in range(60)], ids=",".join)
 def test_combined_edits(names):
     assert differences(EXPECTED, facts_of(parse_text(edited(PACK, names)))) == []
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("names", [[], UNMARKED], ids=["marked", "unmarked"])
 @pytest.mark.parametrize(
     "order",
@@ -102,6 +105,7 @@ def test_a_plan_without_its_report_needs_no_capitals():
     assert {table.agenda_item for table in pack.rag_tables} == {"6"}
 
 
+@pytest.mark.sample(every=15)
 @pytest.mark.parametrize("write", [as_text, as_markdown])
 @pytest.mark.parametrize("path", sorted((FIXTURES / "plain").glob("*.txt")), ids=lambda path: path.stem)
 def test_combined_edits_of_the_plain_packs(path, write, request):

@@ -18,6 +18,7 @@ GRAPHICAL_PACKS = frozenset({"ashlow-plans", "dunmarsh-scorecard", "eastvale-kpi
 """Packs with cards, boxes or multi-level headers, which plain text cannot represent."""
 
 
+@pytest.mark.sample(every=11)
 @pytest.mark.parametrize("form", LOSSLESS_FORMATS)
 @pytest.mark.parametrize("name", names())
 def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
@@ -26,6 +27,7 @@ def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
     assert comparable(found, form, NOT_COMPARED) == comparable(original, form, NOT_COMPARED)
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("name", sorted({*names()} - GRAPHICAL_PACKS))
 def test_plain_text_gives_most_facts(name: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), "text"))

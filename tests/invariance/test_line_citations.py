@@ -46,6 +46,7 @@ def test_a_decision_that_ends_every_page_is_not_a_running_foot(decision, per_pag
     assert "draft" not in pack.sections[0].text
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize(
     "path", sorted([*FIXTURES.glob("forms/**/*.txt"), *FIXTURES.glob("forms/**/*.md")]), ids=lambda path: path.name
 )

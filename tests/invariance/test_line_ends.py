@@ -117,6 +117,7 @@ def test_a_sum_in_a_paragraph_of_its_own_completes_a_decision():
     assert READERS["text"](paper).minutes[0].decisions()[0].text == "That a grant be made not exceeding £25,000."
 
 
+@pytest.mark.sample(every=15)
 @pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("form", ["text", "pdf"])
 @pytest.mark.parametrize("number", range(len(PACKS)), ids=[path.stem for path in PACKS])

@@ -40,6 +40,7 @@ def without_repair_warning(pack: AgendaPack) -> AgendaPack:
     return pack.model_copy(update={"diagnostics": tuple(d for d in pack.diagnostics if d.code != "document-repaired")})
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.parent.name)
 def test_a_reprint_gives_the_same_facts(file: Path, tmp_path: Path) -> None:
     reprint = tmp_path / file.name

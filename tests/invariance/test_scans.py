@@ -87,6 +87,7 @@ def scan(name: str) -> AgendaPack:
     return agendaparse.parse(scanned(untagged_file(name)[1].read_bytes(), **SCANS[name]), ocr=True)  # type: ignore[arg-type]
 
 
+@pytest.mark.sample(every=7)
 @needs_ocr
 @pytest.mark.parametrize("name", SCANS)
 def test_a_degraded_scan_reaches_its_floor(name: str) -> None:

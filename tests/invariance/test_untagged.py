@@ -59,11 +59,13 @@ def assert_same_facts(tagged: Path, untagged_pack: AgendaPack) -> None:
     assert not found, "\n".join(found)
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("path", [p for p in fixture_pdfs() if p.stem.endswith("-untagged")], ids=name_of)
 def test_a_fixture_gives_the_same_facts_without_tags(path: Path) -> None:
     assert_same_facts(path.with_stem(path.stem.removesuffix("-untagged")), parsed(path))
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("path", [p for p in shared_pdfs() if has_text(p)], ids=name_of)
 def test_a_real_paper_gives_the_same_facts_without_tags(path: Path) -> None:
     assert_same_facts(path, agendaparse.parse(untagged(path)))

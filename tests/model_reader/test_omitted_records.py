@@ -103,6 +103,7 @@ def by_rules():
     return items
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.sweep(every=10)
 @pytest.mark.parametrize("seed", range(100))
 def test_no_supported_record_is_lost_with_the_records_of_an_answer(tmp_path, by_rules, seed):

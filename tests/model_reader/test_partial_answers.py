@@ -158,6 +158,7 @@ def test_both_readers_have_the_whole_sample_right(tmp_path, by_rules):
     ]  # fmt: skip
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.sweep(every=20)
 @pytest.mark.parametrize("seed", range(150))
 def test_no_right_value_is_lost_with_the_fields_of_an_answer(tmp_path, by_rules, seed):

@@ -43,6 +43,7 @@ def records(item):
     return {*cued, *(one.proposer.name for one in getattr(item, "motions", ()) if one.proposer)}
 
 
+@pytest.mark.sample(every=4)
 @settings(max_examples=4)
 @given(data=st.data())
 def test_an_ignored_heading_goes_and_its_records_move_up(path, data):
@@ -55,6 +56,7 @@ def test_an_ignored_heading_goes_and_its_records_move_up(path, data):
     assert [one.text for one in after.sections[0].blocks] == [one.text for one in before.sections[0].blocks]
 
 
+@pytest.mark.sample(every=4)
 @settings(max_examples=4)
 @given(data=st.data())
 def test_a_listed_heading_becomes_an_item(path, data):

@@ -91,6 +91,7 @@ def threads(count: int) -> None:
             assert all(pool.map(lambda n: chosen[n](n), range(count)))
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize(("scenario", "count"), [("interrupts", 150), ("threads", 36)])
 @pytest.mark.skipif(os.name != "posix", reason="needs interval timers")
 def test_the_interpreter_survives(scenario, count):

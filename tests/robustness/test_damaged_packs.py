@@ -51,6 +51,7 @@ def outcome(pdf: bytes) -> AgendaPack | AgendaParseError:
         return error
 
 
+@pytest.mark.sample(every=10)
 @pytest.mark.skipif(not hasattr(signal, "SIGALRM"), reason="no alarm on this system")
 @pytest.mark.parametrize("offset", range(GROUPS))
 def test_a_damaged_pack_is_refused_or_read(offset: int) -> None:

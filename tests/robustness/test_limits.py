@@ -122,6 +122,7 @@ def run_case(name: str, folder: Path) -> str:
     return f"{outcome[:5000]} ({peak_kb // 1024} MB)"
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.skipif(sys.platform != "linux", reason="reads the peak memory from /proc")
 @pytest.mark.parametrize("name", CASES)
 def test_oversized_input(name, tmp_path):

@@ -29,6 +29,7 @@ def parsed(data: bytes, **options) -> str:
         return process.submit(graphs.parse_within_caps, data, **options).result()
 
 
+@pytest.mark.sample(every=10)
 @pytest.mark.sweep(every=20)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_random_graph_gives_a_result_or_an_error(seed):

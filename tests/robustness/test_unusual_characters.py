@@ -27,6 +27,7 @@ def failures(pack: AgendaPack) -> list[str]:
     return [one.message for one in pack.diagnostics if one.code == "extractor-failed"]
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("path", PDFS, ids=name_of)
 def test_a_pdf_keeps_its_kinds_of_paper(path: Path) -> None:
     document = read(path, ocr=False)

@@ -55,6 +55,7 @@ def test_every_title_label(label, before):
     assert reports(f"{before}{label.capitalize()}: Bandstand Repairs\nAuthor: Town Clerk{TEXT}{ADVICE}") == EXPECTED
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.extended
 @alone_and_in_a_pack
 @pytest.mark.parametrize("field", sorted(LABELS.keys() - {"appendices", "background_papers", "purpose"}))

@@ -225,7 +225,7 @@ def test_an_archive_gives_the_frames_of_its_pack(pack, tmp_path):
         assert frame.iloc[0, -4:].notna().all()
 
 
-@pytest.mark.extended
+@pytest.mark.release
 def test_every_kind_of_record_has_one_frame_by_all_three_routes(tmp_path):
     papers = [PAPER]
     for index, text in enumerate((MINUTES, DEBATE, DASHBOARD, AGENDA)):

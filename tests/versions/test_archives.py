@@ -43,6 +43,7 @@ def test_a_released_archive_keeps_its_rows_and_columns(release, tmp_path):
             assert now["rows"][table] >= before["rows"][table], table
 
 
+@pytest.mark.sample(every=6)
 @pytest.mark.filterwarnings("error:(?!Results that an earlier version):agendaparse.AgendaParseWarning")
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_released_archive_has_every_view(release, tmp_path):
@@ -59,6 +60,7 @@ def test_a_released_archive_has_every_view(release, tmp_path):
             assert "decision" in archive.timeline(item["id"])._repr_html_()
 
 
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_released_archive_takes_a_list_of_councillors(release, tmp_path):
     folder, _ = stored_by(release, tmp_path)
@@ -74,6 +76,7 @@ def test_a_released_archive_takes_a_list_of_councillors(release, tmp_path):
             ]
 
 
+@pytest.mark.sample(every=6)
 @pytest.mark.parametrize("release", RELEASES)
 def test_a_released_archive_takes_new_papers(release, tmp_path):
     folder, before = stored_by(release, tmp_path)

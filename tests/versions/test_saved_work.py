@@ -41,6 +41,7 @@ def test_each_report_is_listed_once_with_its_own_correction(saved, name):
         assert [report for report in found if report[0] != NOTE_TITLE] == list(expected.items())
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.parametrize("name", PACKS)
 @pytest.mark.parametrize("release", RELEASES)
 def test_each_answer_is_used_for_its_own_report(saved, release, name):

@@ -36,6 +36,7 @@ def run(tmp_path):
     return run
 
 
+@pytest.mark.release
 def test_a_list_is_remembered_and_replaced_and_is_only_for_the_papers_of_its_run(run):
     run([QUILLBY])
     summary, parties = run([ELMBURY], "Tide")
@@ -87,6 +88,7 @@ def test_the_commands_report_the_unmatched_and_a_bad_list_writes_nothing(tmp_pat
         assert "C Oak = Kit Oak?" in CliRunner().invoke(app, command).output
 
 
+@pytest.mark.release
 def test_a_later_meeting_takes_an_undated_list_from_those_who_have_long_gone(run, tmp_path):
     assert run([ELMBURY], "Tide")[1] == [(ELMBURY, "Tide")]
     (tmp_path / f"{ELMBURY} June.md").write_text(held("June", "Di Fir, Ed Yew and Flo Box", year=2040), "utf8")

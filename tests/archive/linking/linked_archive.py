@@ -1,18 +1,16 @@
 """Build a linked archive from a few records."""
 
-from functools import cache
-
 import agendaparse
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import new_chunk
 from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
+from tests.archive.papers import parsed as parsed_once
 
 
-@cache
 def parsed(text, form="markdown"):
-    return agendaparse.parse(text.encode(), form=form)
+    return parsed_once(text, form)
 
 
 def add(store, papers):

@@ -6,11 +6,16 @@ from itertools import permutations
 import pytest
 
 import agendaparse
+from agendaparse.archive.linking.councils import infer_councils
+from agendaparse.archive.linking.files import read_files
 from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.linking.placement import place_files
 from agendaparse.archive.linking.state import LinkState, mark_unlinked
-from agendaparse.archive.storage.manifest import LINK_STATES
+from agendaparse.archive.linking.unnamed_councils import find_unnamed_councils
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.manifest import LINK_STATES, load_catalogue
 from agendaparse.archive.writing.writer import remove_files
-from tests.archive.linking.linked_archive import linked
+from tests.archive.linking.linked_archive import add, linked
 from tests.archive.papers import minutes, report
 from tests.archive.small import ELMBURY
 from tests.batch.archives import assert_same
@@ -53,9 +58,22 @@ def numbered(papers):
 
 def councils(archive):
     """The numbers of the papers of each council, such as "01 2"."""
-    of_packs = LinkState.load(archive.store).unnamed_packs
+    return grouped(archive.tables.files.rows("pack", "name"), LinkState.load(archive.store).unnamed_packs)
+
+
+def councils_in_records(folder, papers):
+    """The same from the stored records alone. Linking the archive would write all its tables again."""
+    catalogue = load_catalogue(add(open_store(folder, create=True), papers))
+    files = read_files(catalogue)
+    infer_councils(files, catalogue)
+    placed, schedule = place_files(files, catalogue)
+    found = find_unnamed_councils(placed, schedule.meetings, catalogue)
+    return grouped([file.row for file in files], found.of_packs)
+
+
+def grouped(files, of_packs):
     groups = {}
-    for row in archive.tables.files.rows("pack", "name"):
+    for row in files:
         groups.setdefault(of_packs.get(row["pack"], row["pack"]), []).append(row["name"][0])
     return " ".join(sorted("".join(sorted(numbers)) for numbers in groups.values()))
 
@@ -172,7 +190,7 @@ CASES = {
 @pytest.mark.parametrize("case", CASES)
 def test_which_meetings_are_of_one_council(tmp_path, case):
     papers, expected = CASES[case]
-    assert councils(linked(tmp_path, numbered(papers))) == expected
+    assert councils_in_records(tmp_path, numbered(papers)) == expected
 
 
 @pytest.mark.parametrize(
@@ -190,7 +208,7 @@ def test_another_folder_counts_against_unless_it_is_for_a_committee_or_date(tmp_
         f"/papers/{first}/0.md": held("abcde", WASTE if first == "town" else "Cabinet", postcode=HALL),
         f"/papers/{second}/1.md": held("abfgh", PLANNING, "July", HALL),
     }
-    assert councils(linked(tmp_path, papers)) == expected
+    assert councils_in_records(tmp_path, papers) == expected
 
 
 @pytest.mark.parametrize(
@@ -276,6 +294,7 @@ CHANGES = {
 }
 
 
+@pytest.mark.sample(every=4)
 @pytest.mark.extended
 @pytest.mark.parametrize("case", CHANGES)
 def test_papers_can_be_added_in_any_order(tmp_path, case):
@@ -287,6 +306,7 @@ def test_papers_can_be_added_in_any_order(tmp_path, case):
         assert_same(tmp_path / "at once", tmp_path / str(number))
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.extended
 @pytest.mark.parametrize("case", CHANGES)
 @pytest.mark.parametrize("number", range(3))

@@ -8,6 +8,7 @@ from agendaparse.archive.storage.folder import json_name, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.matching.exempt import with_exempt_flags
+from tests.archive.papers import parsed
 
 
 def archive_of(folder, papers, council=None):
@@ -15,7 +16,7 @@ def archive_of(folder, papers, council=None):
     store = open_store(folder / "archive", create=True)
     rows = []
     for source, paper in papers.items():
-        pack = paper if isinstance(paper, m.AgendaPack) else agendaparse.parse(paper.encode(), form="markdown")
+        pack = paper if isinstance(paper, m.AgendaPack) else parsed(paper, "markdown")
         name, sha = source.rpartition("/")[2], pack.source.sha256
         pack = pack.model_copy(update={"source": pack.source.model_copy(update={"name": name})})
         pack = with_exempt_flags(pack)  # as if it had been parsed under that name

@@ -10,6 +10,7 @@ from tools.accuracy.papers import papers
 from tools.benchmark.text_coverage import HIDDEN_TEXT, compare, measure, words
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.extended
 @pytest.mark.skipif(shutil.which("pdftotext") is None, reason="Poppler is not installed")
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)

@@ -41,6 +41,7 @@ def test_house_styles(name: str) -> None:
     assert found == sheet.expected["agenda"]
 
 
+@pytest.mark.sample(every=7)
 @pytest.mark.extended
 @pytest.mark.parametrize(("path", "facts"), FIXTURES, ids=[f"{path.parent.name}/{path.name}" for path, _ in FIXTURES])
 def test_fixtures(path: Path, facts: Path) -> None:

@@ -10,6 +10,7 @@ from tests.extractors.meeting.typeset_sheets import FOLDER, NAMES, facts, parse_
 pytestmark = pytest.mark.extended
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("borders", [False, True], ids=["plain", "borders"])
 @pytest.mark.parametrize("name", NAMES)
 def test_facts_do_not_depend_on_tags_or_borders(name, borders):

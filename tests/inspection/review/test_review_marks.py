@@ -79,6 +79,7 @@ def assert_marks_own_text(browser, at_least):
             assert all(first <= max(cited) and min(cited) <= last for *_, (first, last), _ in blocks), path
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("write", FORMATS)
 def test_each_record_of_a_pack_marks_its_own_text(browser, tmp_path, write):
     show(browser, tmp_path, write(*PAPERS))

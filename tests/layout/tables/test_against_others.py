@@ -57,6 +57,7 @@ def test_our_results_match_the_record(name):
         assert right is ("ours" in CORRECT_FINDERS[name][str(number)] if judged else True), (number, finding.shapes)
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize(("name", "number"), [case(*page) for page in sample()])
 def test_other_finders_match_the_record(name, number):
     path = pdf(name)

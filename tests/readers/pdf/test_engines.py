@@ -55,6 +55,7 @@ def is_covered(run: Run, others: list[Run]) -> bool:
     return starts and any(o.box.x0 <= run.box.x1 <= o.box.x1 + tolerance for o in line)
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.extended
 @pytest.mark.parametrize("path", FILES, ids=lambda p: f"{p.parent.name}/{p.stem}")
 def test_engines_agree(path: Path) -> None:

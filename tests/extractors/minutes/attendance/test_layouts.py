@@ -21,6 +21,7 @@ def test_layout(name):
     assert summary(minutes_from_diagram(diagram)) == expected(people)
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("seed", range(40))
 def test_lines_in_any_order_give_only_printed_names(seed):

@@ -90,6 +90,7 @@ def slips(style, seed):
         yield clean, "".join(map(str.__add__, gaps, entries, strict=False)), touched
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.extended
 @pytest.mark.parametrize("style", STYLES)
 @pytest.mark.parametrize("reader", READERS)

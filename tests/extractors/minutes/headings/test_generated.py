@@ -37,6 +37,7 @@ def generate(rng):
     return parts, expected
 
 
+@pytest.mark.sample(every=5)
 @pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("seed", range(60))
 def test_items_and_resolutions_are_read_back(seed):
