@@ -33,9 +33,9 @@ def figures_near_hits(
             candidates = query.candidates(papers.load(sha256))
         for score, block, printed in candidates:
             owner = papers.owner(sha256, block)
-            meeting = (str(owner[name] or "") for name in ("council", "committee", "meeting_date"))
+            council, committee, date = (str(owner[name] or "") for name in ("council", "committee", "meeting_date"))
             is_minutes = block.passage.section.kind == "minutes"  # they belong only to the meeting that they record
-            part = parts.get((sha256, *meeting), None if is_minutes else reprints.get(sha256))
+            part = parts.get((sha256, council, committee, date), None if is_minutes else reprints.get(sha256))
             if part is None or (papers.is_copy(owner) and not filters.all_editions):
                 continue
             if filters.kind is None or _is_in(printed, hits_by_pack[sha256]):
