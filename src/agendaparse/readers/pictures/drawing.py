@@ -55,7 +55,7 @@ def rules_of(pixels: Pixels, marks: Pixels, background: Pixels, lines: Sequence[
     for line in lines:
         margin = round(LINE_MARGIN * line.height)
         in_text[line.top + margin : line.bottom - margin, line.x0 : line.x1] = True
-    horizontal = [rule for rule in found.horizontal if not any(_runs_through(rule, line) for line in lines)]
+    horizontal = [rule for rule in found.horizontal if not _is_part_of_text(rule, lines)]
     vertical = [rule for rule in found.vertical if not _is_letters(rule, strength, in_text)]
     mask = np.zeros_like(marks)
     for rule in (*horizontal, *vertical):
@@ -93,8 +93,14 @@ def _is_letters(rule: Rect, strength: Pixels, in_text: NDArray[np.bool_]) -> boo
     return bool(in_text[middle].mean() >= MIN_SHARE_IN_TEXT and weak < MIN_EVENNESS * strong)
 
 
-def _runs_through(rule: Rect, line: Rect) -> bool:
-    """Whether a stroke is a part of a line of text: its underline, or its blurred letters."""
-    zone = LINE_MARGIN * line.height
-    is_within = line.x0 - zone <= rule.x0 and rule.x1 <= line.x1 + zone
-    return is_within and line.top < (rule.top + rule.bottom) / 2 < line.bottom
+def _is_part_of_text(rule: Rect, lines: Sequence[Rect]) -> bool:
+    """Whether a horizontal stroke is blurred letters, which may continue into the next cell, or an underline."""
+    y = (rule.top + rule.bottom) / 2
+    crossed = (line for line in lines if line.top + line.height / 4 < y < line.bottom - line.height / 4)
+    in_text = sum(max(min(rule.x1, line.x1) - max(rule.x0, line.x0), 0) for line in crossed)
+    return in_text > rule.width / 2 or any(line.top < y < line.bottom and _is_within(rule, line) for line in lines)
+
+
+def _is_within(rule: Rect, line: Rect) -> bool:
+    margin = LINE_MARGIN * line.height
+    return line.x0 - margin <= rule.x0 and rule.x1 <= line.x1 + margin
