@@ -15,7 +15,6 @@ from agendaparse.utils.grouping import group_by, group_consecutive
 MIN_TICKS = 4  # of a scale
 MIN_BARS = 3  # of different lengths
 MIN_PLOT_PT = 40.0  # the width and the height of a pie or of a plotted line
-MAX_PLOT_SHARE = 0.9  # of the width of its labels
 MIN_FRAME_PT = 90.0  # the width and the height of a chart
 MAX_FRAME_SHARE = 0.6  # of the page's area; a larger one is a border or a background
 MAX_TITLE_RISE_PT = 50.0  # from the top of a scale to that of its title, in a chart without a frame
@@ -57,11 +56,15 @@ def chart_boxes(page: Page) -> set[Box]:
     return charts
 
 
-def has_plot(area: Box, page: Page) -> bool:
-    """Whether a pie or a plotted line is drawn in the midst of an area, whose figures are then its labels."""
-    plots = (shape.box for shape in page.shapes if _is_plot(shape))
-    # A drawing as wide as the area is rather its rounded frame or its background.
-    return any(area.contains(plot.mid_x, plot.mid_y) and plot.width < MAX_PLOT_SHARE * area.width for plot in plots)
+def has_pie(area: Box, page: Page) -> bool:
+    """Whether slices of several colours are drawn in an area, whose figures are then their labels.
+
+    A watermark or a rounded background has only one colour.
+    """
+    filled = (shape for shape in page.shapes if shape.kind == "drawing" and shape.fill is not None)
+    large = (shape for shape in filled if max(shape.box.width, shape.box.height) >= MIN_PLOT_PT)
+    slices = [shape for shape in large if area.contains(shape.box.mid_x, shape.box.mid_y)]
+    return any(map(_is_plot, slices)) and len({shape.fill for shape in slices}) > 1
 
 
 def plot_areas(page: Page) -> list[Box]:

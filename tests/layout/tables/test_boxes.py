@@ -79,8 +79,10 @@ def test_a_tagged_table_follows_the_form_that_it_is_in():
         ("31/12", "Fees have risen.", FEES, 1),
         ("FC12 Fees", "Fees have risen.", FEES, 1),
         ("Fees", "RESOLVED that these fees be set:", FEES, 1),
+        ("Resolved:", "That these fees be set:", FEES, 1),
+        ("Decision sought", "To set these fees:", FEES, 1),
     ],
-    ids=["figures in a form", "fields", "a minute's number", "a minute's code", "a decision"],
+    ids=["figures in a form", "fields", "a minute's number", "a minute's code", "a decision", "a cue", "a request"],
 )
 def test_a_table_in_a_cell_of_a_web_page(label, text, rows, count):
     inner = "".join(f"<tr><td>{'</td><td>'.join(row)}</td></tr>" for row in rows)
@@ -91,14 +93,19 @@ def test_a_table_in_a_cell_of_a_web_page(label, text, rows, count):
     assert sum(block.table is not None for block in blocks) == count
 
 
-@pytest.mark.parametrize(("side", "is_table"), [(100, False), (12, True)], ids=["a pie", "an icon"])
+@pytest.mark.parametrize(
+    ("side", "fills", "is_table"),
+    [(60, (0xFF0000, 0x0000FF), False), (12, (0xFF0000, 0x0000FF), True), (60, (0xC0C0C0, 0xC0C0C0), True)],
+    ids=["a pie", "icons", "a watermark"],
+)
 @pytest.mark.parametrize("is_ruled", [True, False])
-def test_the_labels_of_a_pie_chart_are_no_table(side, is_table, is_ruled):
+def test_the_labels_of_a_pie_chart_are_no_table(side, fills, is_table, is_ruled):
     tagger = Tagger(canvas := Canvas())
     rows = [*FEES, ["Quay", "11.50", "52.00"]]
     if is_ruled:
         canvas.grid(XS, [100, 120, 140, 160, 180])
-    canvas.page.shapes.append(Shape("drawing", Box(245, 102, 245 + side, 102 + side), fill=0xFF0000))
+    for left, fill in zip((245, 245 + side), fills, strict=True):
+        canvas.page.shapes.append(Shape("drawing", Box(left, 102, left + side, 102 + side), fill=fill))
     found = laid_out(canvas, pasted(tagger, rows, XS, 100))
     assert any(isinstance(item, Table) for item in found) is is_table
 

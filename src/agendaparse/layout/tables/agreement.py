@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Box, Page, Run
 from agendaparse.layout.aligned_tables.numeric import find_numeric_tables
-from agendaparse.layout.charts import chart_boxes, has_plot
+from agendaparse.layout.charts import chart_boxes, has_pie
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure, is_whole_amount
@@ -239,7 +239,7 @@ def _is_chart(block: Block, pages: Mapping[int, Page]) -> bool:
     """Whether a paragraph is the text of a chart, whose labels and scale line up too."""
     middle = block.lines[len(block.lines) // 2]
     page = pages[middle.page]
-    if has_plot(Box.around([line.box for line in block.lines if line.page == middle.page]), page):
+    if has_pie(Box.around([line.box for line in block.lines if line.page == middle.page]), page):
         return True
     return any(chart.contains(middle.box.mid_x, middle.box.mid_y) for chart in chart_boxes(page))
 
