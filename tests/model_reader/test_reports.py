@@ -71,9 +71,10 @@ def long_report(count):
 
 
 def test_a_span_over_text_that_was_not_shown_is_not_taken(tmp_path):
-    answer = {"kind": "report", "recommendations": ["@2.1 That the fee ... @The wall is sound."]}
-    (found,) = parse(long_report(2), answer, tmp_path).reports[0].recommendations
-    assert (len(found.clauses), "Quay" in found.text) == (2, False)
+    answer = {"kind": "report", "committee": "@Court", "recommendations": ["@2.1 That the fee ... @The wall is sound."]}
+    (report,) = parse(long_report(2), answer, tmp_path).reports
+    (found,) = report.recommendations
+    assert (len(found.clauses), "Quay" in found.text, report.committee) == (2, False, "Court")
 
 
 def test_a_span_that_ends_where_the_request_cut_it_is_not_taken(tmp_path, monkeypatch):
@@ -102,6 +103,11 @@ def test_the_title_block_is_taken_without_the_recommendations(tmp_path, fields, 
     assert (report.title, report.recommendations[0].text) == (title, "That the pier be let.")
 
 
+def test_other_words_are_no_further_committee(tmp_path):
+    answer = {"kind": "report", "also_considered_by": [{"body": "@That the pier be let"}]}
+    assert parse(HEAD + ASKED, answer, tmp_path).reports[0].also_considered_by == ()
+
+
 def test_an_answer_gives_further_committees_but_not_its_own(tmp_path):
     others = [{"body": "@Cabinet", "date": "@4 March 2031"}, {"body": "@Court", "date": "@9 April 2031"}]
     (report,) = parse(HEAD + ASKED, {"kind": "report", "also_considered_by": others}, tmp_path).reports
@@ -118,8 +124,10 @@ def test_an_answer_gives_further_committees_but_not_its_own(tmp_path):
             "| (a) | £40 | being its price. |\n|-|-|-|\n| (b) | £4 | being the fee. |",
             "Sell the pier. (a) £40 being its price. (b) £4 being the fee.",
         ),
+        ("| (a) | by June |\n|-|-|\n| (b) | for cash |", "Sell the pier. (a) by June (b) for cash"),
+        ("| Berth | Holder |\n|-|-|\n| Inner | Harbour master |", "Sell the pier."),
     ],
-    ids=["a table", "a subheading", "lesser clauses", "clauses in a table"],
+    ids=["a table", "a subheading", "lesser clauses", "clauses in a table", "without stops", "a table of words"],
 )
 def test_a_span_has_only_its_clauses(tmp_path, between, first):
     paper = f"{UNFAMILIAR}1. Sell the pier.\n\n{between}\n\n2. Buy a boat."
