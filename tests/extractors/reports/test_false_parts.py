@@ -141,3 +141,17 @@ def test_what_is_already_decided_is_no_further_recommendation(first, heading, co
 def test_an_appendix_of_an_earlier_report_is_a_background_paper(heading, counts):
     found = report(f"{HEAD}{ASKED}# {heading}\n1. Survey of the pier\n2. Appendix 1 - Fares")
     assert (len(found.background_papers), len(found.appendices)) == counts
+
+
+@pytest.mark.parametrize(
+    ("cited", "own_list", "appendices"),
+    [
+        ("Appendix 1", "", ["Appendix 1 - Fares"]),
+        ("Appendix 2", "", []),
+        ("Appendix 1", "# Appendices\nAppendix 1 - Map\n", ["Appendix 1 - Map"]),
+    ],
+)
+def test_an_appendix_that_the_report_cites_is_its_own(cited, own_list, appendices):
+    papers = "# Background Papers\n1. Survey of the pier\n2. Appendix 1 - Fares"
+    found = report(f"{HEAD}# Recommendations\nThat the fares in {cited} be approved.\n{own_list}{papers}")
+    assert list(found.appendices) == appendices

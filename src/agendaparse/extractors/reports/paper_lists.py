@@ -13,7 +13,7 @@ from agendaparse.extractors.reports.sections import LabelledValue, ReportSection
 from agendaparse.extractors.reports.signatures import starts_signature
 from agendaparse.extractors.reports.structure import ListedPaper
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.appendices import cited_appendices, read_appendix
 from agendaparse.grammar.reports.headings import is_sentence
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.main_words import subjects_of
@@ -57,7 +57,7 @@ def find_appendices(
         if section.kind == "appendices":
             names.extend(_listed_appendices(section, rest))
         elif section.kind == "background_papers":
-            names.extend(attached_name(block.text) for block in section.blocks if _is_among_papers(block, section))
+            names.extend(attached_name(block.text) for block in _appendices_among_papers(section, sections))
     if not any(names):
         names.extend(attached_name(block.text) for section in sections for block in _unheaded_list(section))
         names.extend(map(_appendix_under_label, sections))
@@ -78,7 +78,7 @@ def find_background_papers(
                 papers.add(block, block.text if text == block.full_text else text)  # without its number or bullet
     for section in sections:
         if section.kind == "background_papers":
-            papers.add_section(section)
+            papers.add_section(section, _appendices_among_papers(section, sections))
     return papers.found, papers.rest
 
 
@@ -177,15 +177,21 @@ def _is_appendix(block: Block) -> bool:
     return block.label is not None and read_appendix(block.text) is not None
 
 
-def _is_among_papers(block: Block, section: ReportSection) -> bool:
-    """Whether an entry of the background papers is an appendix. It needs no number if the heading names both lists.
+def _appendices_among_papers(papers: ReportSection, sections: Sequence[ReportSection]) -> list[Block]:
+    """The report's own appendices among its background papers. They need no number if the heading names both lists.
 
-    Under "Background papers" alone, unlike "Relevant documents", it is the appendix of an earlier report.
+    Under "Background papers" alone, one is an earlier report's, unless this report cites it and has no other list.
     """
-    title = section.title or ""
+    title = papers.title or ""
     if "appendices" in subjects_of(title):
-        return _is_appendix(block) or is_appendix_entry(block.text)
-    return _is_appendix(block) and "background" not in fold(title)
+        return [block for block in papers.blocks if _is_appendix(block) or is_appendix_entry(block.text)]
+    entries = list(filter(_is_appendix, papers.blocks))
+    if not entries or "background" not in fold(title):
+        return entries
+    if any(section.kind == "appendices" for section in sections):
+        return []
+    cited = cited_appendices(block.text for section in sections if section is not papers for block in section.blocks)
+    return [block for block in entries if not cited.isdisjoint(cited_appendices([block.text]))]
 
 
 def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]:
@@ -232,7 +238,8 @@ class _PaperList:
     found: list[ListedPaper] = field(default_factory=list)
     rest: list[Block] = field(default_factory=list)
 
-    def add_section(self, section: ReportSection) -> None:
+    def add_section(self, section: ReportSection, appendices: Sequence[Block]) -> None:
+        own = set(map(id, appendices))
         has_header = False  # then only the first column is the title; the others say where the paper is kept
         is_below_entries = False  # of a table, or of a list with numbers or bullets
         above: Block | None = None
@@ -250,7 +257,7 @@ class _PaperList:
                     self.rest.extend(others)
             elif self.found and _links_paper(first, above):
                 self._add_link(first)
-            elif not _is_among_papers(first, section):
+            elif id(first) not in own:
                 for part, text in _split_papers(first):
                     self.add(part, text)
             above = first

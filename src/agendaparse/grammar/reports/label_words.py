@@ -114,7 +114,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
     ),
     "portfolio_holder": ("portfolio", "portfolio of", "cabinet lead", "committee lead", "policy lead"),
     "contact": ("contact", "name", "officer", "enquiries to", "further information", "contact officer/author",
-                "accountable employee", "supporting officer", "report contact"),
+                "accountable employee", "supporting officer"),
     "email": ("email", "e-bost"),
     "telephone": (
         "tel", "telephone", "phone", "ext", "extension", "contact no", "contact number", "direct line", "direct dial",
