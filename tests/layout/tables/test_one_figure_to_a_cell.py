@@ -142,6 +142,25 @@ def test_stripes_divide_the_figures_beyond_their_end_although_a_row_has_none():
     assert rows_of(printed(HEADER, [(52, "Harbour")], *lines, canvas=canvas))[1:] == [f"{n}|4.2|4.6" for n in NAMES]
 
 
+def test_a_rule_above_a_total_does_not_merge_the_labels_beside_it():
+    canvas = Canvas().grid(XS, [189, 203]).grid(XS[:2], [203, 245]).grid(XS[1:], [203, 231, 245])
+    for top in (203, 217):
+        canvas.area(200, top, 300, top + 14, 0xEEEEEE if top == 203 else 0xBBBBBB)
+        canvas.area(300, top, 400, top + 14, 0xEEEEEE if top == 203 else 0xBBBBBB)
+    lines = ([(52, name), (250, "4.2"), (350, "4.6")] for name in NAMES[:3])
+    assert rows_of(printed(HEADER, *lines, canvas=canvas)) == [f"{name}|4.2|4.6" for name in NAMES[:3]]
+
+
+@pytest.mark.parametrize(("offset", "last"), [(7, ["Yard|80|95"]), (14, ["|80|95", "Yard||"])])
+def test_a_label_may_be_a_little_below_its_figures(offset, last):
+    canvas = Canvas().grid(XS, [189, 203, 300])
+    canvas.write(250, 270, "80")
+    canvas.write(350, 270, "95")
+    canvas.write(52, 270 + offset, "Yard")
+    lines = ([(52, name), (250, "1,250"), (350, "1,310")] for name in NAMES)
+    assert rows_of(printed(HEADER, *lines, canvas=canvas))[len(NAMES) :] == last
+
+
 def test_tags_that_make_one_cell_of_each_column_are_set_aside():
     canvas = Canvas().grid(XS, [189, 260])
     tagger = Tagger(canvas)

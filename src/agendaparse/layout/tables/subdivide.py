@@ -30,6 +30,7 @@ from agendaparse.utils.grouping import group_by, group_pairs
 MIN_STACKED_LINES = 3  # in a cell whose lines may be rows
 SHARED_BASELINES = 0.6  # share of a cell's numbers that are level with those of the fullest cell
 NUMERIC_SHARE = 0.5  # of the runs in a drawn column that may hide several columns of numbers
+MAX_LABEL_OFFSET_EMS = 0.8  # from the baseline of its figures; two rows are at least an em apart
 CENTRED_PT = 4.0  # from the middle of a header to the middle of its drawn cell, at most
 
 
@@ -174,8 +175,8 @@ def with_continued_rows(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     added: list[Edge] = []
     for (row, rowspan), cells in group_by(tall, lambda n: (grid.regions[n].row, grid.regions[n].rowspan)).items():
         ys = grid.ys[row : row + rowspan + 1]
-        if any(edge.ruled and ys[0] + SNAP < edge.at < ys[-1] - SNAP for edge in grid.horizontal):
-            continue
+        if all(any(edge.ruled and abs(edge.at - y) <= SNAP for edge in grid.horizontal) for y in ys[1:-1]):
+            continue  # merged on purpose; a rule between only some rows marks a total
         entries = {n: found for n in sorted(cells) if (found := _entries(texts.get(n, ()), ys)) is not None}
         full = (n for n, found in entries.items() if _are_figures(found, rowspan) or _fill(found, rowspan, needed))
         if (first := next(full, None)) is not None:
@@ -206,16 +207,19 @@ def _entries(runs: Sequence[Run], ys: Sequence[float]) -> list[str] | None:
 
 
 def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:
-    """The heights halfway between the middles of consecutive lines, except inside a label that wraps."""
+    """The heights halfway between the middles of consecutive lines, unless they are in one row."""
     middles = [Box.around([run.box for run in line]).mid_y for line in lines]
-    return [(middles[n - 1] + middles[n]) / 2 for n in range(1, len(lines)) if not _wraps(lines[n - 1], lines[n])]
+    starts = (n for n in range(1, len(lines)) if not _are_one_row(lines[n - 1], lines[n]))
+    return [(middles[n - 1] + middles[n]) / 2 for n in starts]
 
 
-def _wraps(above: Sequence[Run], line: Sequence[Run]) -> bool:
-    """Whether two lines share a label, and at most one of them has figures."""
+def _are_one_row(above: Sequence[Run], line: Sequence[Run]) -> bool:
+    """Whether at most one of two lines has figures, and their label wraps or is only a little above or below those."""
     upper, lower = ([run for run in runs if not is_numeric(run.text)] for runs in (above, line))
-    if not upper or not lower or (len(upper) < len(above) and len(lower) < len(line)):
+    if len(upper) < len(above) and len(lower) < len(line):
         return False
+    if not upper or not lower:
+        return line[0].baseline - above[0].baseline < MAX_LABEL_OFFSET_EMS * line[0].style.size
     is_one_label = len(merge_intervals(map(extent, [*upper, *lower]), MIN_ROW_GAP)) == 1
     return is_one_label and continues_label(text_of(upper), text_of(lower))
 
