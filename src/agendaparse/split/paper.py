@@ -8,13 +8,18 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import blocks_in
+from agendaparse.grammar.numbers.units import names_unit, scales_in
 from agendaparse.grammar.tables.status import is_status
 from agendaparse.layout.tables.stitch import stitch
+from agendaparse.layout.wording import Wording
 from agendaparse.models.section import SectionKind
 
 if TYPE_CHECKING:
     from agendaparse.split.starts import Place, Start
     from agendaparse.utils.readings import Choice
+
+TABLE_WORDING = Wording(is_status=is_status, is_unit=names_unit, scales_in=scales_in)
+"""The words that show whether a table, or one of its rows, continues on the next page."""
 
 
 @dataclass(slots=True)
@@ -73,7 +78,8 @@ class Paper:
 
     def on_pages(self, pages: list[PageLayout]) -> Paper:
         """A copy with these pages, and their items."""
-        return replace(self, pages=pages, items=stitch([item for page in pages for item in page.items], is_status))
+        items = [item for page in pages for item in page.items]
+        return replace(self, pages=pages, items=stitch(items, TABLE_WORDING))
 
     @property
     def place(self) -> Place:

@@ -5,13 +5,13 @@ from dataclasses import replace
 import pytest
 
 from agendaparse.document import Block, Box, Cell, Table
-from agendaparse.grammar.tables.status import is_status
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.page_breaks import continues_paragraph
 from agendaparse.layout.tables.cut_rows import join_cells
 from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tables.stitch import stitch
+from agendaparse.split.paper import TABLE_WORDING
 from tests.extractors.minutes.build import block
 from tests.layout.tables.build import BOLD, ROWS, XS, Canvas, texts_of
 
@@ -134,7 +134,7 @@ def stitched_rag_table(rows) -> Table:
         ],
         EDGES,
     )
-    (stitched,) = stitch([first, part(2, rows, EDGES)], is_status)
+    (stitched,) = stitch([first, part(2, rows, EDGES)], TABLE_WORDING)
     return stitched
 
 
@@ -324,7 +324,7 @@ def spanning_table(page, *rows):
 def test_the_title_of_a_box_is_not_joined_to_the_figures_above(row, count):
     figures = ["19%", "12%", "15%", "17%", "The survey of the berths was"]
     first = spanning_table(1, figures, ["Berths let", "Red"], figures, figures)
-    (table,) = stitch([first, spanning_table(2, row)], is_status)
+    (table,) = stitch([first, spanning_table(2, row)], TABLE_WORDING)
     assert len(table.rows) == count
 
 
@@ -337,7 +337,7 @@ def test_a_status_that_spans_both_halves_of_a_cut_row_does_not_keep_them_apart()
     cells = [Cell(r, c, [Block(text=text)], page=1) for r, row in enumerate(texts) for c, text in enumerate(row)]
     cells[-1].rowspan = 2
     cells += [Cell(3, 0, page=2), Cell(3, 1, [Block(text="pier")], page=2), Cell(3, 2, page=2)]
-    (table,) = stitch([Table(cells, "source", pages=(1, 2))], is_status)
+    (table,) = stitch([Table(cells, "source", pages=(1, 2))], TABLE_WORDING)
     assert [cell.text for cell in table.rows[-1]] == ["2", "Mend the pier", "Clerk", "Red"]
 
 

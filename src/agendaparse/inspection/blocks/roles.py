@@ -19,7 +19,6 @@ from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_lines import Feature, Labelled, line_features
 from agendaparse.grammar.paper_marks import marks_in
 from agendaparse.grammar.reports.headings import read_heading
-from agendaparse.grammar.tables.status import is_status
 from agendaparse.grammar.text import words_in
 from agendaparse.inspection.blocks.features import describe_cue
 from agendaparse.inspection.blocks.fields import Fields
@@ -32,6 +31,7 @@ from agendaparse.models.common import cited_blocks, describe_lines
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.split import Paper
 from agendaparse.split.paging import infer_printed_pages
+from agendaparse.split.paper import TABLE_WORDING
 from agendaparse.split.second_pass.marks import texts_of
 from agendaparse.split.sources import rejected_starts
 from agendaparse.split.starts import Start, Veto
@@ -79,7 +79,7 @@ class Roles:
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
         self._blocks = list(blocks_in(items))
-        self._rag_roles = cell_roles(stitch(items, is_status)) if self._pack.rag_tables else {}
+        self._rag_roles = cell_roles(stitch(items, TABLE_WORDING)) if self._pack.rag_tables else {}
         scored = (candidate for _, outline in self._labelled.minutes for candidate in outline.scores.candidates)
         self._probabilities = {
             id(source): candidate.probability for candidate in scored for source in candidate.block.sources

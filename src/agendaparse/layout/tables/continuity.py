@@ -5,9 +5,9 @@ from collections.abc import Sequence
 from itertools import takewhile
 
 from agendaparse.document import Cell, Table
-from agendaparse.grammar.numbers.units import names_unit, scales_in
 from agendaparse.layout.tables.columns import is_figure, is_numeric, is_whole_amount
 from agendaparse.layout.tables.header_rows import MIN_HEADERS, count_header_rows, count_repeated_rows
+from agendaparse.layout.wording import Wording
 
 _YEAR_OR_UNIT = re.compile(r"\b20\d\d|[£%](?! ?[1-9])")
 
@@ -15,12 +15,13 @@ Row = Sequence[Cell]
 """The cells of a row that have text."""
 
 
-def header_fits(above: Table, below: Table, *, same_columns: bool) -> bool:
+def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: bool) -> bool:
     """Whether the rows of a table may stand under the header of the one before it.
 
     Args:
         above: The earlier table.
         below: The later one.
+        wording: Recognises units and scales.
         same_columns: Whether only a page break parts them. Words above the first figures may then be a row such as
             "Price on request", so they must also look like a header.
     """
@@ -34,29 +35,33 @@ def header_fits(above: Table, below: Table, *, same_columns: bool) -> bool:
     figures = filled(below.rows[len(top)])
     is_only_header = len(header) == len(above.rows)
     if same_columns:
-        is_new = is_new_header(top, figures, header, starts_page=True) or _has_other_scale(top, header)
-        return is_only_header or not is_new
-    if any(_names_figures(row, figures) for row in top) or _has_header_of_numbers(below, above):
-        return False
-    return is_only_header or not _has_other_scale(top, header)
+        has_header = not is_only_header and is_new_header(top, figures, header, wording, starts_page=True)
+    else:
+        has_names = any(_are_above_most(_names(row, wording), figures) for row in top)
+        has_header = has_names or _has_header_of_numbers(below, above)
+    return not has_header and (is_only_header or not _has_other_scale(top, header, wording))
 
 
-def is_new_header(rows: Sequence[Row], figures: Row, header: Sequence[Row], *, starts_page: bool = False) -> bool:
+def is_new_header(
+    rows: Sequence[Row], figures: Row, header: Sequence[Row], wording: Wording, *, starts_page: bool = False
+) -> bool:
     """Whether the rows above some figures are another header than the table's own, and not data or a repeat of it.
 
     Such a header shares names with the table's, or stands out. In the middle of a page, a row that stands out may be
     a record in bold, so it must also name a year or a unit.
     """
-    naming = [index for index, row in enumerate(rows) if _names_figures(row, figures)]
-    known = _known_names(header)
+    naming = {n: names for n, row in enumerate(rows) if _are_above_most(names := _names(row, wording), figures)}
+    if not naming:
+        return False
+    known = _known_names(header, wording)
     may_stand_out = starts_page or any(_YEAR_OR_UNIT.search(cell.text) for row in rows for cell in row if cell.column)
-    candidates = (_names_above(rows[index], figures) for index in naming)
+    candidates = (_above_numbers(names, figures) for names in naming.values())
     # "On request" may be above every figure, but headers differ.
     distinct = (names for names in candidates if len({cell.text for cell in names}) >= min(2, len(_numbers(figures))))
     if not any(_are_known(row, known) or (may_stand_out and _stand_out(row, figures, known)) for row in distinct):
         return False
-    is_repeat = all(any(_repeats(row, other) for other in header) for row in rows[: naming[-1] + 1] if row)
-    return not is_repeat or _has_other_scale(rows, header)
+    is_repeat = all(any(_repeats(row, other) for other in header) for row in rows[: max(naming) + 1] if row)
+    return not is_repeat or _has_other_scale(rows, header, wording)
 
 
 def is_bold_header(row: Row) -> bool:
@@ -86,30 +91,31 @@ def _starts_with_title_and_header(table: Table) -> bool:
     return len(rows) == 2 and len(rows[0]) == 1 and is_bold_header(rows[1])
 
 
-def _names(row: Row) -> list[Cell]:
+def _names(row: Row, wording: Wording) -> list[Cell]:
     """The cells after the first column that could name a column, unlike a unit or "n/a"."""
-    words = (cell for cell in row if cell.column and any(map(str.isalnum, cell.text)) and not names_unit(cell.text))
-    return [cell for cell in words if cell.text.isdecimal() or not is_numeric(cell.text)]  # a year is a name
+    texts = (cell for cell in row if cell.column and any(map(str.isalnum, cell.text)))
+    words = (cell for cell in texts if cell.text.isdecimal() or not is_numeric(cell.text))  # a year is a name
+    return [cell for cell in words if not wording.is_unit(cell.text)]
 
 
-def _known_names(header: Sequence[Row]) -> list[Cell]:
+def _known_names(header: Sequence[Row], wording: Wording) -> list[Cell]:
     """The names in the rows above a table's figures, down to the heading of its first group."""
     names: list[Cell] = []
     for row in header:
         if names and len(row) == 1 and row[0].column == 0:
             break
-        names += _names(row)
+        names += _names(row, wording)
     return names
 
 
-def _names_above(row: Row, figures: Row) -> list[Cell]:
-    """The names in a row that are above the numbers of another."""
-    return [name for name in _names(row) if any(_is_above(name, cell) for cell in _numbers(figures))]
+def _above_numbers(names: Row, figures: Row) -> list[Cell]:
+    """The names that are above the numbers of a row."""
+    return [name for name in names if any(_is_above(name, cell) for cell in _numbers(figures))]
 
 
-def _names_figures(row: Row, figures: Row) -> bool:
-    """Whether a row has a name above most of the numbers in another. The heading of a group may have a note."""
-    names, numbers = _names(row), _numbers(figures)
+def _are_above_most(names: Row, figures: Row) -> bool:
+    """Whether there is a name above most of the numbers in a row. The heading of a group may have a note."""
+    numbers = _numbers(figures)
     return 2 * sum(any(_is_above(name, cell) for name in names) for cell in numbers) > len(numbers)
 
 
@@ -151,10 +157,10 @@ def _squeezed(row: Row) -> list[str]:
     return texts if row and row[0].column == 0 else ["", *texts]
 
 
-def _has_other_scale(rows: Sequence[Row], header: Sequence[Row]) -> bool:
+def _has_other_scale(rows: Sequence[Row], header: Sequence[Row], wording: Wording) -> bool:
     """Whether some rows name a scale above their figures that the header does not: "£m" below "£000"."""
-    scales = {scale for row in rows for cell in row if cell.column for scale in scales_in(cell.text)}
-    return not scales <= {scale for row in header for cell in row for scale in scales_in(cell.text)}
+    scales = {scale for row in rows for cell in row if cell.column for scale in wording.scales_in(cell.text)}
+    return not scales <= {scale for row in header for cell in row for scale in wording.scales_in(cell.text)}
 
 
 def _has_header_of_numbers(below: Table, above: Table) -> bool:

@@ -9,18 +9,18 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.layout.tables.columns import Interval, extents_of
 from agendaparse.layout.tables.continuity import filled, has_figure, header_fits, rows_above_figures
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT
+from agendaparse.layout.wording import Wording
 from agendaparse.utils.grouping import group_pairs
 
 MAX_HEADINGS = 2  # between two parts
 
 
-def join_sheet_parts(items: Sequence[Item]) -> list[Item]:
+def join_sheet_parts(items: Sequence[Item], wording: Wording) -> list[Item]:
     """The items of a paper, with each table that continues the one before it joined to that."""
     joined: list[Item] = []
     running_heads = _running_heads(items)
@@ -28,7 +28,7 @@ def join_sheet_parts(items: Sequence[Item]) -> list[Item]:
         may_continue = _has_columns(item) and id(item) not in running_heads
         recent = range(len(joined) - 1, max(len(joined) - 2 - MAX_HEADINGS, -1), -1) if may_continue else ()
         index = next((n for n in recent if _has_columns(joined[n])), None)
-        if index is not None and (table := _joined([*joined[index:], item])):
+        if index is not None and (table := _joined([*joined[index:], item], wording)):
             joined[index:] = [table]
         else:
             joined.append(item)
@@ -47,7 +47,7 @@ def _has_columns(item: Item) -> bool:
     return isinstance(item, Table) and any(sum(bool(cell.text) for cell in row) > 1 for row in item.rows)
 
 
-def _joined(items: Sequence[Item]) -> Table | None:
+def _joined(items: Sequence[Item], wording: Wording) -> Table | None:
     """One table from two with the blocks between them; None if they are not parts of one."""
     above, below = items[0], items[-1]
     if not (isinstance(above, Table) and isinstance(below, Table)):
@@ -55,9 +55,9 @@ def _joined(items: Sequence[Item]) -> Table | None:
     if "tagged" not in (above.method, below.method) and above.method != "ruled":
         return None  # the finder of aligned numbers reads across blank rows itself
     headings = list(blocks_in(items[1:-1]))
-    if not all(map(_is_heading, headings)) or not _are_header_and_figures(above, below):
+    if not all(map(_is_heading, headings)) or not _are_header_and_figures(above, below, wording):
         return None
-    if not header_fits(above, below, same_columns=False):
+    if not header_fits(above, below, wording, same_columns=False):
         return None
     columns = _columns_above(above, below)
     if not columns or not all(_follows_closely(upper, lower) for upper, lower in pairwise(items)):
@@ -76,7 +76,7 @@ def _joined(items: Sequence[Item]) -> Table | None:
     return replace(above, cells=cells, pages=tuple(dict.fromkeys((*above.pages, *below.pages))))
 
 
-def _are_header_and_figures(above: Table, below: Table) -> bool:
+def _are_header_and_figures(above: Table, below: Table, wording: Wording) -> bool:
     """Whether one table names several columns, and the other has figures, or the units that complete a lone header."""
     header, top = rows_above_figures(above), rows_above_figures(below)
     if not any(sum(cell.column > 0 for cell in row) >= MIN_COLUMNS - 1 for row in header):
@@ -84,7 +84,7 @@ def _are_header_and_figures(above: Table, below: Table) -> bool:
     if len(top) < len(below.rows):
         return True
     units = (cell.text for row in top for cell in row if cell.column)
-    return len(header) == len(above.rows) and all(text == "%" or names_unit(text) for text in units)
+    return len(header) == len(above.rows) and all(text == "%" or wording.is_unit(text) for text in units)
 
 
 def _is_heading(block: Block) -> bool:

@@ -9,14 +9,15 @@ from agendaparse.layout.tables.columns import is_amount
 from agendaparse.layout.tables.continuity import Row, filled, has_figure, is_bold_header, is_new_header
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS, MIN_HEADERS
+from agendaparse.layout.wording import Wording
 
 
-def split_at_headers(table: Table, is_status: Callable[[str], bool]) -> list[Table]:
+def split_at_headers(table: Table, wording: Wording) -> list[Table]:
     """The tables that are printed one below another in a table's columns; usually only the table itself."""
     if table.width < MIN_HEADERS:
         return [table]
     rows = list(map(filled, table.rows))
-    starts = _starts(rows, is_status) or _starts_between_figures(rows, is_status)
+    starts = _starts(rows, wording.is_status) or _starts_between_figures(rows, wording)
     if not starts or any(cell.row < start < cell.row + cell.rowspan for start in starts for cell in table.cells):
         return [table]
     return [_part(table, start, end) for start, end in pairwise([0, *starts, len(table.rows)])]
@@ -45,7 +46,7 @@ def _starts(rows: Sequence[Row], is_status: Callable[[str], bool]) -> list[int]:
     return starts
 
 
-def _starts_between_figures(rows: Sequence[Row], is_status: Callable[[str], bool]) -> list[int]:
+def _starts_between_figures(rows: Sequence[Row], wording: Wording) -> list[int]:
     """The first row of each later table whose header, with any title, is between two rows of figures."""
     starts = []
     header: Sequence[Row] = []
@@ -57,8 +58,8 @@ def _starts_between_figures(rows: Sequence[Row], is_status: Callable[[str], bool
         elif header and not are_figures and end < len(rows):
             start = max(start, end - MAX_HEADER_ROWS)
             start = next((index for index in range(start, end) if len(rows[index]) > 1), end)
-            has_status = any(is_status(cell.text) for row in rows[start:end] for cell in row)
-            if is_new_header(rows[start:end], rows[end], header) and not has_status:
+            has_status = any(wording.is_status(cell.text) for row in rows[start:end] for cell in row)
+            if start < end and not has_status and is_new_header(rows[start:end], rows[end], header, wording):
                 has_title = start > indexes[0] and len(rows[start - 1]) == 1
                 starts.append(start - 1 if has_title else start)
                 header = rows[start:end]
