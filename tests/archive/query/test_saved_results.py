@@ -47,7 +47,11 @@ def test_a_search_names_its_words_its_filters_and_its_count(archive):
     [
         ("dredger", "Search for “dredger”"),
         ("dredger OR lighthouse", "Search for “dredger OR lighthouse”"),
+        ("dredgers", "Search for “dredgers”"),
         ("lamps OR Zorrel", "Search"),
+        ("lamps OR Zorr*", "Search"),
+        ("lamps OR offering", "Search"),
+        ("Zorrel dredger", "Left out of this page"),
     ],
 )
 def test_a_search_does_not_name_a_word_that_is_only_in_private_text(archive, words, title):

@@ -218,20 +218,29 @@ def _public_results(found: SearchResults) -> SearchResults | None:
     is_spelling_public = not found.suggestion or any(hit.spellings for hit in near)
     if len(hits) == len(found) and len(near) == len(found.near) and is_spelling_public:
         return found
+    is_private = _has_private_word(found)
+    if is_private:
+        near = ()  # each names the words that it lacks
     if not hits and not near:
         return None
     shown = SearchResults(hits)
     shown.more = found.more
     shown.near = RecordList.of(Hit, near)
-    shown._words = None if _has_private_word(found) else found._words
+    shown._words = None if is_private else found._words
     shown._filters = found._filters
     return shown
 
 
 def _has_private_word(found: SearchResults) -> bool:
-    """Whether a word that was typed is in an exempt hit and in no other. Even a name may say too much."""
+    """Whether a word that was typed is, in any form, in an exempt hit and in no other. Even a name may say too much."""
     typed = terms_of(found._words)
-    in_hits: dict[bool, set[str]] = {True: set(), False: set()}
+    in_public: set[str] = set()
+    in_private: set[str] = set()
     for hit in (*found, *found.near):
-        in_hits[hit.exempt] |= typed.intersection(term_counts(f"{hit.title or ''} {hit.text}"))
-    return bool(in_hits[True] - in_hits[False])
+        terms = term_counts(f"{hit.title or ''} {hit.text}").keys()
+        if hit.exempt:
+            forms = " ".join(text for text, is_highlighted in hit.snippet_parts() if is_highlighted)
+            in_private |= (terms & typed) | terms_of(forms)
+        else:
+            in_public |= terms
+    return bool(typed - in_public and in_private - in_public)
