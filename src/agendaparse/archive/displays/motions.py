@@ -9,7 +9,7 @@ from agendaparse.archive.identities import known_people
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.display.business import MOTION_KINDS, motion_gist, motion_lines, tally_of
-from agendaparse.display.view import OutlineLine, Tally
+from agendaparse.display.view import DisplayPart, Line, OutlineLine, Tally, fold, only_on_page
 from agendaparse.models import MinuteItem, Motion, Person, Resolution, Vote, VoteSide
 from agendaparse.models.context.debates import substantive_motions
 
@@ -39,6 +39,11 @@ class MotionSummary(NamedTuple):
     gist: str
     tally: Tally | None
     later_tallies: Sequence[Tally | None]
+
+    @property
+    def in_full(self) -> DisplayPart | None:
+        """For a saved page, a fold with the wording, if the gist cuts it short."""
+        return None if self.wording in self.gist else only_on_page(fold("In full", [Line(self.wording)]))
 
 
 def motion_summaries(tables: Tables, minutes: Collection[str], *, with_names: bool) -> dict[str, MotionSummary]:

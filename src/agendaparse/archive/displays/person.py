@@ -331,7 +331,7 @@ def _part_in_motion(mention: Mention, motions: Mapping[str, MotionSummary], *, w
     result, detail = _result_of_motion(motion)
     wording = Line(motion.gist) if motion.gist else _NO_WORDING
     title = Line(motion.kind, "faint")
-    return Entry(title, [wording], margin, joined((detail, page)), result, style="member")
+    return Entry(title, [wording, motion.in_full], margin, joined((detail, page)), result, style="member")
 
 
 def _result_of_motion(motion: MotionSummary) -> tuple[Tally | str, str]:

@@ -26,7 +26,6 @@ from agendaparse.display.view import (
     fold,
     for_programmers,
     not_shown,
-    only_on_page,
     section,
     shortened,
 )
@@ -359,13 +358,8 @@ class _Entries:
         is_only_vote = sum(other.kind == "vote" for other in item) == 1
         if is_repeated and is_only_vote and motion.kind != MOTION_KINDS["amendment"]:
             return motion.tally
-        wording = [] if is_repeated else [Line(motion.gist), _whole_wording(motion)]
+        wording = [] if is_repeated else [Line(motion.gist), motion.in_full]
         return Entry(motion.kind, wording, detail="" if motion.wording else NO_WORDING, note=motion.tally)
-
-
-def _whole_wording(motion: MotionSummary) -> DisplayPart | None:
-    """For a saved page, the wording of a motion that its gist cuts short."""
-    return None if motion.wording in motion.gist else only_on_page(fold("In full", [Line(motion.wording)]))
 
 
 def _shares_source(run: Sequence[TimelineEvent], event: TimelineEvent) -> bool:
