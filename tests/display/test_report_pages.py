@@ -153,13 +153,46 @@ RATED = [
 ]
 
 
-def test_a_rag_table_is_in_its_place_or_is_said_to_be_elsewhere():
+def test_a_rag_table_is_in_its_place():
     pack = agendaparse.parse_text(markdown([*BLOCKS[:8], RATED, BLOCKS[9]]))
     expected = ["Red indicators (1 of 2)", "H1", "be approved", "table below", "H1", "5,310", "due to silt"]
     assert found_in_order(pack, expected) == expected
     assert "RAG table" not in words_of(saved(pack))
-    expected = ["table below", "is in the page of the whole pack", "due to silt"]
+    for report in (pack.reports[0], pickle.loads(pickle.dumps(pack.reports[0]))):
+        assert found_in_order(report, expected[3:]) == expected[3:]
+
+
+def test_a_rag_table_that_is_taken_out_of_a_pack_leaves_only_that_packs_report():
+    pack = agendaparse.parse_text(markdown([*BLOCKS[:8], RATED]))
+    edited = pack.model_copy(update={"rag_tables": ()})
+    assert ["5,310" in result.to_html() for result in (edited, edited.reports[0], pack.reports[0])] == [
+        False, False, True,
+    ]  # fmt: skip
+
+
+@pytest.mark.parametrize("is_report_exempt", [False, True])
+def test_only_an_exempt_report_holds_an_exempt_rag_table(is_report_exempt):
+    """A file without pages does not show that the table is in an appendix."""
+    rated = {"report": "Pier", "rows": [{"title": "Zorrel", "status": "red"}], "in_exempt_section": True}
+    (report,) = pack_of(reports=[{"title": "Pier", "in_exempt_section": is_report_exempt}], rag_tables=[rated]).reports
+    assert "Zorrel" not in report.to_html()
+    assert ("Zorrel" in report.to_html(with_exempt=True)) == (b"Zorrel" in pickle.dumps(report)) == is_report_exempt
+
+
+def test_a_picture_that_was_not_read_is_marked_in_its_place():
+    paragraphs = [{"text": "See below.", "where": at(1, 100)}, {"text": "As shown.", "where": at(2)}]
+    report = {"content": [{"heading": "Costs", "paragraphs": paragraphs}], "where": [*at(1, 100), *at(2)]}
+    unread = {"code": "picture-not-read", "severity": "warning", "message": "Not read."}
+    pack = pack_of(reports=[report], diagnostics=[unread | {"where": at(page, 500)} for page in (1, 3)])
+    expected = ["See below.", "A picture on", "It was not read.", "As shown."]
     assert found_in_order(pack.reports[0], expected) == expected
+
+
+def test_a_page_has_the_equality_form_and_the_background_papers():
+    papers = [{"title": "Silt survey", "url": "javascript:alert(1)"}, {"title": "Tides", "url": "https://a.example/t"}]
+    report = Report(equality=[{"question": "Is any group harmed?", "answer": "No"}], background_papers=papers)
+    assert saved_in_sight(report).endswith("Is any group harmed? No Background papers Silt survey Tides")
+    assert saved(report).xpath(".//a/@href") == ["https://a.example/t"]
 
 
 def test_a_report_without_a_red_indicator_opens_on_its_recommendations():

@@ -13,6 +13,7 @@ from agendaparse.display.view import (
     MAX_ROWS,
     Content,
     DisplayPart,
+    DisplayTable,
     Entry,
     Heading,
     Line,
@@ -22,6 +23,7 @@ from agendaparse.display.view import (
     is_empty,
     labelled,
     not_shown,
+    only_on_page,
     section,
     shortened,
 )
@@ -37,7 +39,7 @@ from agendaparse.display.wording import (
 )
 from agendaparse.grammar.numbers.labels import BULLET
 from agendaparse.grammar.text import letters_of
-from agendaparse.models import Implication, Part, RagTable, Recommendation, Report, Where
+from agendaparse.models import BackgroundPaper, EqualityAnswer, Implication, Part, Recommendation, Report, Where
 from agendaparse.models.common import Record
 from agendaparse.models.context.parents import origin_of
 from agendaparse.models.overlap import Position, reading_position
@@ -51,18 +53,15 @@ LINES_OF_RECOMMENDATION = 12
 _KEY_DECISION = {True: "Key decision", False: "Not a key decision", None: None}
 
 
-def report_view(report: Report, rag_tables: Sequence[RagTable] = ()) -> DisplayPart:
-    """A report: its summary and recommendations, and then its headings, which unfold to their paragraphs and tables.
-
-    Those of some `rag_tables` that it prints are among its tables on a saved page.
-    """
+def report_view(report: Report) -> DisplayPart:
+    """A report: its summary and recommendations, and then its headings, which unfold to their paragraphs and tables."""
     place = cited(report.where)
     origin = origin_of(report)
     committee = report.committee or origin.committee
     kind = f"Report to {committee}" if committee else report.title and "Report"
     context = joined((report.council or origin.council, kind, short_date(report.date or origin.date), place))
     particulars = joined(_particulars(report))
-    texts = _Texts(report, rag_tables)
+    texts = _Texts(report)
     people = labelled(
         [
             ("Portfolio holders", [str(person) for person in report.portfolio_holders]),
@@ -74,8 +73,10 @@ def report_view(report: Report, rag_tables: Sequence[RagTable] = ()) -> DisplayP
         *texts.opening(),
         applications_table(report.applications, "recommended"),
         section("Contents", texts.contents()),
-        section("Other tables", texts.places.others()),
+        only_on_page(_equality_form(report.equality)),
+        _other_tables(texts.places.others()),
         section("Appendices", [Line(name) for name in report.appendices], f"{len(report.appendices):,}"),
+        only_on_page(section("Background papers", list(map(_background_paper, report.background_papers)))),
         section("People", [people]),
         source_line(report),
     ]
@@ -98,6 +99,24 @@ def _particulars(report: Report) -> Iterator[str | None]:
     yield report.wards and f"Wards: {report.wards}"
 
 
+def _other_tables(tables: Sequence[Content]) -> DisplayPart | None:
+    """The tables without a place in the text. They may all be such as only a saved page has."""
+    part = DisplayPart("Other tables", tables, is_section=True)
+    if not all(map(is_empty, tables)):
+        return part
+    return only_on_page(part) if tables else None
+
+
+def _equality_form(answers: Sequence[EqualityAnswer]) -> DisplayPart | None:
+    rows = [(entry.question, entry.answer, entry.explanation) for entry in answers]
+    table = DisplayTable(("question", "answer", "explanation"), rows)
+    return section("Equality form", [table], cited(place for entry in answers for place in entry.where))
+
+
+def _background_paper(paper: BackgroundPaper) -> Line:
+    return Line(paper.title, link=paper.url)
+
+
 def _opening(report: Report, text: str | None, cue: str = "") -> Outline:
     """A text whose first paragraphs are in sight, so that a long one does not bury the recommendations."""
     lines = printed_lines(report, text or "")
@@ -114,8 +133,8 @@ def _decision(report: Report) -> Outline:
 class _Texts:
     """The texts of a report with its tables. A field that the body repeats is on a saved page once, in the body."""
 
-    def __init__(self, report: Report, rag_tables: Sequence[RagTable]) -> None:
-        self.places = TablePlaces(report, rag_tables)
+    def __init__(self, report: Report) -> None:
+        self.places = TablePlaces(report)
         self._report = report
         self._parts = list(self._find_parts())
         lines = (line.text for _, passage in self._parts for line in passage.outline.lines)

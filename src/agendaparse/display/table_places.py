@@ -37,11 +37,10 @@ class _PlacedTable(NamedTuple):
 class TablePlaces:
     """The tables of one report. First make a `passage` of each of its texts, and then ask for their `content`."""
 
-    def __init__(self, report: Report, rag_tables: Sequence[RagTable]) -> None:
-        """Take a report, and any RAG tables of its pack that are at hand."""
+    def __init__(self, report: Report) -> None:
+        """Take a report."""
         self._report = report
         self._layout = layout_of(report) or ReportLayout()
-        self._rag_tables = [table for table in rag_tables if is_in_report(table, report)]
         self._known: list[Position] = []
         self._below: dict[Position | None, list[Content]] | None = None
 
@@ -100,13 +99,13 @@ class TablePlaces:
                 position = start_of(table.where) or self._find(next(iter(table.rows), table.columns), latest)
             latest = position or latest
             yield _PlacedTable(position, printed_table(table))
-        for rated in self._rag_tables:
+        for rated in self._layout.rag_tables:
             first_row = rated.rows[0].cells.values() if rated.rows else ()
             position = start_of(rated.rows[0].where if rated.rows else ()) or self._find(first_row, None)
             yield _PlacedTable(position, only_on_page(printed_rag_table(rated)))
-        if not self._rag_tables:
-            for where in self._layout.rag_tables:
-                yield _PlacedTable(start_of(where), only_on_page(_missing_rag_table(where)))
+        for picture in self._layout.unread_pictures:
+            note = Line(f"A picture on {cited([picture])} may show a table or text. It was not read.", "flagged")
+            yield _PlacedTable(start_of([picture]), only_on_page(note))
 
     def _find(self, texts: Iterable[str], after: Position | None) -> Position | None:
         """The position of the next block or row that starts with some texts."""
@@ -117,9 +116,4 @@ class TablePlaces:
 
 def is_in_report(table: RagTable, report: Report) -> bool:
     """Whether a RAG table is printed in a report itself, and not in its appendix."""
-    return table.report == report.title and is_within(table, report)
-
-
-def _missing_rag_table(where: Sequence[Where]) -> Line:
-    place = f" on {cited(where)}" if cited(where) else ""
-    return Line(f"The table of red, amber and green ratings{place} is in the page of the whole pack.", "flagged")
+    return table in (layout_of(report) or ReportLayout()).rag_tables

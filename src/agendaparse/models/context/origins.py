@@ -22,6 +22,7 @@ from agendaparse.models.context.parents import (
     WithParent,
     add_line_starts,
     in_minute,
+    layout_of,
     minute_of,
     origin_of,
     set_layout,
@@ -41,6 +42,7 @@ from agendaparse.models.workplan import WorkPlan
 from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
+    from agendaparse.models.common import Where
     from agendaparse.models.pack import AgendaPack
 
 
@@ -118,6 +120,7 @@ def pass_on_origins(pack: AgendaPack) -> None:
 
     mentions = mentions_by_record(pack, origin_of_paper)
     rag_tables = group_by(_records(pack, "rag_tables"), lambda table: table.report)
+    pictures = [place for found in diagnostics if found.code == "picture-not-read" for place in found.where]
     for name in _LISTS_OF_PACK:
         placed = []
         for index, record in enumerate(_records(pack, name)):
@@ -128,16 +131,33 @@ def pass_on_origins(pack: AgendaPack) -> None:
             if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
                 paper = PaperText(section.blocks or ())
             placed.append(_with_origin(record, origin, paper, mentions))
-            if paper and isinstance(record, Report):
-                _add_layout(placed[-1], paper, rag_tables[record.title])
+            if isinstance(record, Report):
+                placed[-1] = _with_layout(placed[-1], paper, rag_tables[record.title], pictures)
         _set_if_changed(pack, name, placed)
 
 
-def _add_layout(report: Report, paper: PaperText, rag_tables: Sequence[RagTable]) -> None:
-    own = (table for table in rag_tables if not table.in_exempt_section and is_within(table, report))
-    rated = [row.where for table in own for row in _records(table, "rows")[:1]]  # a table's own may start at a heading
-    if report.tables or rated:
-        set_layout(report, ReportLayout(paper.positions(), rated))
+def _with_layout(
+    report: Report, paper: PaperText | None, rag_tables: Sequence[RagTable], pictures: Sequence[Where]
+) -> Report:
+    """Give a report its layout. One that has another is copied, so that its pack is not changed."""
+    own = (table for table in rag_tables if is_within(table, report))
+    rated = tuple(table for table in own if report.in_exempt_section or not table.in_exempt_section)
+    unread = tuple(picture for picture in pictures if _is_on_pages_of(picture, report))
+    old = layout_of(report)
+    positions = old.positions if old else {}
+    if paper and (report.tables or rated or unread):
+        positions = paper.positions()
+    layout = ReportLayout(positions, rated, unread)
+    if layout != old:
+        report = report.model_copy() if old else report
+        set_layout(report, layout)
+    return report
+
+
+def _is_on_pages_of(place: Where, report: Report) -> bool:
+    """Only the pages are compared, because a report's evidence does not cover a picture above or below its text."""
+    pages = [own.page for own in report.where if own.page and own.file == place.file]
+    return bool(pages and place.page and min(pages) <= place.page <= max(pages))
 
 
 def _has_exempt_text(pack: AgendaPack) -> bool:

@@ -18,6 +18,7 @@ from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
     from agendaparse.models.common import Where
+    from agendaparse.models.rag import RagTable
     from agendaparse.models.section import SectionBlock
     from agendaparse.models.table import Table
 
@@ -45,11 +46,13 @@ class ReportLayout(NamedTuple):
     Attributes:
         positions: The sorted positions of the blocks and rows with each `opening_checksum`. Only its paper has those of
             the lines of a long text, and the order of a file that has no pages, such as a Word file.
-        rag_tables: The evidence of the first row of each RAG table in it. Those are records of the pack.
+        rag_tables: The RAG tables that it prints, which are records of the pack. A public report has no exempt one.
+        unread_pictures: The places of its pictures that may show a table, and were not read.
     """
 
     positions: Mapping[int, Sequence[Position]] = {}
-    rag_tables: Sequence[Sequence[Where]] = ()
+    rag_tables: tuple[RagTable, ...] = ()
+    unread_pictures: tuple[Where, ...] = ()
 
 
 def opening_checksum(cells: Sequence[str]) -> int:

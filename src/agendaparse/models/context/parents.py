@@ -2,7 +2,7 @@
 
 This is not a field: it is not stored or compared. A minute and a pack pass it on whenever they are built, so the
 results of any version have it. A record may outlive its pack, so it holds no other text than headings, warnings,
-namesakes and the wording of the motion that it is or that it is a vote on.
+namesakes, the wording of the motion that it is or that it is a vote on, and the RAG tables that a report prints.
 """
 
 from __future__ import annotations
@@ -187,7 +187,7 @@ def add_line_starts(record: WithParent, starts: LineStarts) -> None:
 
 
 def layout_of(report: object) -> ReportLayout | None:
-    """The layout of a report; None if it has no tables, or was never in a pack with its text."""
+    """The layout of a report; None if it was never in a pack."""
     layout: ReportLayout | None = _slot(report, _LAYOUT)
     return layout
 
