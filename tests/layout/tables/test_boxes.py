@@ -81,9 +81,15 @@ def test_a_tagged_table_follows_the_form_that_it_is_in():
         ("Fees", "RESOLVED that these fees be set:", FEES, 1),
         ("Resolved:", "That these fees be set:", FEES, 1),
         ("Decision sought", "To set these fees:", FEES, 1),
+        ("9. Have the fees changed?", "Yes.", FEES, 2),
+        (f"H2</td><td>Review the fees of every berth.</td><td>{PROSE}", "Done.", FEES, 2),
+        ("12</td><td>Fees", "Fees have risen.", FEES, 1),
     ],
-    ids=["figures in a form", "fields", "a minute's number", "a minute's code", "a decision", "a cue", "a request"],
-)
+    ids=[
+        "figures in a form", "fields", "a minute's number", "a minute's code", "a decision", "a cue", "a request",
+        "a numbered question", "a numbered action", "a minute's title",
+    ],
+)  # fmt: skip
 def test_a_table_in_a_cell_of_a_web_page(label, text, rows, count):
     inner = "".join(f"<tr><td>{'</td><td>'.join(row)}</td></tr>" for row in rows)
     page = f"""<!DOCTYPE html><h1>Harbour</h1><table><tr><th>Group</th><th>Findings</th></tr>

@@ -66,10 +66,11 @@ def _take_inner_tables(rows: Sequence[_Row], runs_at: RunsAt, wording: Wording) 
     """Remove the tables of figures from the cells of a form, and return them."""
     found = []
     for cells, _ in rows:
-        for answer in cells[1:]:
+        for column, answer in enumerate(cells[1:], 1):
             for inner in list(tables_in(answer)):
+                label = " ".join(_text(cell, runs_at) for cell in cells[:column]).strip()
                 texts = ([_text(cell, runs_at) for cell in row] for row, _ in tagged_rows(inner))
-                if wording.is_table_in_form(_text(cells[0], runs_at), _text(answer, runs_at), texts):
+                if wording.is_table_in_form(label, _text(answer, runs_at), texts):
                     found.append(replace(inner))
                     inner.role = "Div"
                     inner.children = []

@@ -94,11 +94,12 @@ def take_inner_tables(element: HtmlElement) -> list[HtmlElement]:
     if element.find(".//table") is None:
         return []
     found = []
-    for (label, *answers), _ in rows_of(element):
-        for answer in answers:
+    for cells, _ in rows_of(element):
+        for column, answer in enumerate(cells[1:], 1):
             for inner in (table for table in answer.iter("table") if next(table.iterancestors("table")) is element):
                 rows = ([cell_text(cell) for cell in row] for row, _ in rows_of(inner))
-                if is_table_in_form(cell_text(label), cell_text(answer), rows):
+                label = " ".join(map(cell_text, cells[:column])).strip()
+                if is_table_in_form(label, cell_text(answer), rows):
                     found.append(inner)
     for inner in found:
         inner.drop_tree()
