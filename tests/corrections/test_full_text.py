@@ -9,6 +9,7 @@ from agendaparse import models as m
 from agendaparse.corrections import correct
 from agendaparse.corrections.find import split_path, steps_of, value_at
 from agendaparse.corrections.full_text.misreadings import replaced, replacements_in
+from agendaparse.corrections.full_text.places import texts_in
 from agendaparse.matching.copies.files import print_hash
 from tests.corrections.changes import at, change, codes
 from tests.split import joining
@@ -89,6 +90,15 @@ def test_a_sum_is_corrected_only_in_its_own_minute(write):
         assert text.index("£412") < text.index("£912")
     assert [figure.pounds for figure in pack.figures()] == [412, 912, 472]
     assert "£912" in pack.to_html()
+
+
+def test_only_the_json_keeps_a_word_that_was_corrected_away():
+    pack = corrected(minutes(joining.word), "minutes[0].items[0].title", "Pier")
+    blocks = pack.sections[0].blocks
+    shown = [pack.to_markdown(), pack.to_html(), *pack.chunks(), *blocks, blocks.to_frame().to_csv()]
+    assert "Pler" not in " ".join(f"{output} {output!r}" for output in shown)
+    kept = [steps[-1] for steps, text in texts_in(pack.model_dump(mode="json")) if "Pler" in text]
+    assert sorted(kept) == ["read", "uncorrected_text"]
 
 
 def test_a_corrected_file_is_still_known_when_it_is_downloaded_again():

@@ -36,7 +36,7 @@ REPR_FIELDS = 4  # fields that a repr shows
 REPR_CHARS = 40  # characters of a text that a repr shows
 _LARGEST_PAGE = 14_400.0  # points, in a PDF
 _NO_BLOCKS: frozenset[int] = frozenset()
-_NOT_IN_REPR = frozenset({"where", "schema_version", "level"})
+_NOT_IN_REPR = frozenset({"where", "uncorrected_text", "schema_version", "level"})
 _NOT_CONTENT = frozenset({"where", "first_page", "last_page", "page_breaks", "row_lines", "row_pages", "raw"})
 
 

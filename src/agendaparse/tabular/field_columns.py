@@ -47,8 +47,8 @@ def is_internal(name: str) -> bool:
 
 @cache
 def fields_of(kind: type) -> tuple[Column, ...]:
-    """A column for each field, apart from the evidence and those that a dataclass keeps out of its `repr`."""
-    hidden = {"where", "citation"}
+    """A column for each field, apart from evidence, words that were corrected, and what a dataclass's `repr` hides."""
+    hidden = {"where", "citation", "uncorrected_text"}
     if dataclasses.is_dataclass(kind):
         hidden |= {field.name for field in dataclasses.fields(kind) if not field.repr}
     types = field_types(kind)
