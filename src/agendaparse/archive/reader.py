@@ -41,6 +41,7 @@ from agendaparse.archive.storage.corrections import stored_corrections
 from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run
+from agendaparse.archive.storage.profiles import stored_profiles
 from agendaparse.archive.syncing import load_without_repeats
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError, UsageError
@@ -60,6 +61,7 @@ if TYPE_CHECKING:
 
     from agendaparse.inspection.check_report import CheckReport
     from agendaparse.inspection.review.result import ReviewPage
+    from agendaparse.profiles import Profile
 
 
 class SourceFile(Source):
@@ -494,13 +496,19 @@ class Archive(Result):
 
         if isinstance(cited, ArchivedMeeting):  # its minutes are usually in a later meeting's pack
             papers = [paper for paper in cited.documents if paper.kind != "minutes"] or cited.documents
-            return review([self.source(pack) for pack in dict.fromkeys(paper.citation.pack for paper in papers)])
+            packs = dict.fromkeys(paper.citation.pack for paper in papers)
+            return review([self.source(pack) for pack in packs], corrections=stored_corrections(self.store, packs))
         sha256, page, lines = (cited, None, None) if isinstance(cited, str) else (cited.pack, cited.page, cited.lines)
-        pack = self.pack(sha256)
-        if pack.corrections and (saved := stored_corrections(self.store, sha256)):
-            # The page's next file replaces these corrections, so it must have them as its own changes.
-            return review(self.source(sha256), corrections={sha256: saved}, page=page, lines=lines)
-        return review(self.source(sha256), pack=pack, page=page, lines=lines)
+        saved = stored_corrections(self.store, [sha256])  # the page's next file replaces them, so it must have them
+        return review(
+            self.source(sha256), pack=self.pack(sha256), corrections=saved, page=page, lines=lines,
+            profile=self._profile_of(sha256) if saved else None,
+        )  # fmt: skip
+
+    def _profile_of(self, sha256: str) -> Profile | None:
+        """The stored profile that a pack was parsed with."""
+        versions = " ".join(row["version"] or "" for row in self.tables["files"].where(pack=sha256).rows("version"))
+        return next((profile for digest, profile in stored_profiles(self.store).items() if digest in versions), None)
 
     @checks_types()
     def source(self, sha256: str) -> SourceFile:

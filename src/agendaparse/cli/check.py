@@ -86,7 +86,10 @@ def check(
             unmatched=unmatched,
         )  # fmt: skip
         parser, compared = (partial(_parse_with, options), options.profile) if compare else (options.parse, None)
-        report = check_sources(*sources, parser=parser, password=password, profile=compared, compare=compare)
+        reviewer = partial(_review_with, options, corrections) if corrections else None
+        report = check_sources(
+            *sources, parser=parser, password=password, profile=compared, compare=compare, reviewer=reviewer
+        )
         with target.open_single("check.txt" if output_format == "text" else f"check.{output_format}") as stream:
             if output_format == "text":
                 stream.write(escape_controls(f"{report}\n{'' if review else _next_steps(report, sources)}"))
@@ -106,6 +109,15 @@ def check(
 
 def _parse_with(options: ParseOptions, path: str, profile: Profile | None) -> AgendaPack:
     return replace(options, profile=profile, unmatched=None).parse(path)
+
+
+def _review_with(options: ParseOptions, corrections: Path, path: str) -> str:
+    """A page that has the corrections as its own changes, so that its next file has them too."""
+    from agendaparse.corrections import load_corrections
+    from agendaparse.inspection.review.write import review
+
+    pack = replace(options, corrections=None, unmatched=None).parse(path)
+    return review(path, pack=pack, password=options.password, corrections=load_corrections(corrections))
 
 
 def _next_steps(report: CheckReport, sources: list[str]) -> str:

@@ -40,9 +40,10 @@ def test_a_hit_is_shown_on_its_page_until_the_file_changes(tmp_path: Path) -> No
 @pytest.mark.extended
 def test_a_corrected_paper_is_found_by_its_new_words_and_reviewed_with_its_corrections(tmp_path: Path) -> None:
     paper, out, saved = tmp_path / "paper.txt", tmp_path / "archive", tmp_path / "saved"
-    paper.write_bytes(PAPER.replace("pond", "pnod").encode())
+    paper.write_bytes(PAPER.replace("pond", "pnod").removeprefix("Elmbury Parish Council").encode())
     saved.mkdir()
     options = {"engine": shared_engine(), "ocr": False, "progress": Progress(), "corrections": saved}
+    options["profile"] = {"council": "Elmbury Town Council"}
     with pytest.warns(agendaparse.AgendaParseWarning, match="No corrections are applied"):
         run_batch([str(paper)], out, **options)
     read = "The mill pnod"
@@ -52,5 +53,7 @@ def test_a_corrected_paper_is_found_by_its_new_words_and_reviewed_with_its_corre
     run_batch([str(paper)], out, **options)
     with agendaparse.open_archive(out) as archive:
         assert "pnod" not in archive.pack(corrections.sha256).to_markdown()
-        page = archive.review(archive.search("pond")[0].citation)
-    assert '"changes":[{"action":"correct","steps":["agenda",1,"title"]' in page  # so that its next file has it
+        pages = [archive.review(archive.search("pond")[0].citation), archive.review(archive.meetings()[0])]
+    for page in pages:
+        assert '"changes":[{"action":"correct","steps":["agenda",1,"title"]' in page  # so that its next file has it
+    assert '"council":"Elmbury Town Council"' in pages[0]

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.inspection.review.reviewing import ESCAPE, PACK
+from tests.inspection.review.reviewing import ESCAPE, PACK, html
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.extended
@@ -46,6 +46,41 @@ def test_a_page_with_corrections_reloads_as_it_was_last_saved(user):
     pack = user.corrected(user.folder)
     assert [entry.person.name for entry in (*pack.membership, *pack.minutes[0].attendance)] == ["Anne Ashe", "Bo Elms"]
     assert (pack.meeting.committee, pack.meeting.venue) == ("Harbour Committee", "The Quay")
+
+
+def test_added_records_that_are_deleted_can_be_restored_after_a_reload(user):
+    items = "minutes[0].items"
+    user.open()
+    for index, title in enumerate(["Kiosk", "Slipway"], 1):
+        user.press(items, "Add")
+        user.paste(f"{items}[{index}].title", title)
+        user.press(f"{items}[{index}].resolutions", "Add")
+        user.keys(f"to let the {title}")
+    user.press(f"{items}[1]", "Delete")
+    user.press(f"{items}[2].resolutions[0]", "Delete")
+    assert "let the" not in user.save().read_text()
+    user.reload()
+    user.press(f"{items}[1].resolutions[0]", "Restore")  # a deleted record is now last in its list
+    user.press(f"{items}[2]", "Restore")
+    added = user.corrected().minutes[0].items[1:]
+    assert {item.title: [decision.text for decision in item.resolutions] for item in added} == {
+        "Kiosk": ["to let the Kiosk"],
+        "Slipway": ["to let the Slipway"],
+    }
+
+
+def test_a_page_of_a_corrected_result_goes_on_from_its_file_or_says_that_it_lacks_it(user):
+    paper = html(["#Harbour Committee", "Minutes of the meeting held on 2 April 2035", "#1. Pler", "It was noted."])
+    user.open(paper)
+    user.paste("minutes[0].items[0].title", "Pier")
+    file = user.save()
+    corrected = user.corrected(file)
+    user.open(paper, pack=corrected)
+    assert "already corrected" in user.find("#earlier").text
+    user.open(paper, pack=corrected, corrections=file)
+    user.paste("minutes[0].items[0].title", "The Pier")
+    assert not user.find("#earlier").is_displayed()
+    assert user.corrected().minutes[0].items[0].title == "The Pier"
 
 
 def test_the_browser_keeps_no_word_of_the_corrections(user):

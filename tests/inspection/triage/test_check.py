@@ -10,6 +10,8 @@ from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse.cli import app
+from agendaparse.corrections import Corrections
+from tests.corrections.changes import change
 from tests.pipeline.checks.sample_minutes import MINUTES, UNDATED
 from tests.readers.word.build import packed
 from tests.support.systems import symlink
@@ -84,6 +86,18 @@ def test_the_command_gives_an_example_and_leads_to_the_review_page(batch, tmp_pa
     assert run("check", batch[0], "--review", tmp_path / "pages").exit_code == 0
     names = sorted(path.name for path in (tmp_path / "pages").iterdir())
     assert names == ["a-stranger-review.html", "other-council-review.html", "undated-worse-review.html"]
+
+
+def test_a_review_page_goes_on_from_the_corrections(papers, tmp_path):
+    paper = papers / "undated-ash.md"
+    pack = agendaparse.parse(paper)
+    read = pack.minutes[0].items[0].title
+    title = change("correct", "minutes[0].items[0].title", read=read, value="Quay", record={"title": read})
+    saved = tmp_path / "saved.json"
+    saved.write_text(Corrections(sha256=pack.source.sha256, changes=(title,)).model_dump_json())
+    assert run("check", paper, "--corrections", saved, "--review", tmp_path).exit_code == 0
+    page = (tmp_path / "undated-ash-review.html").read_text("utf-8")
+    assert '"changes":[{"action":"correct","steps":["minutes",0,"items",0,"title"],"value":"Quay"}]' in page
 
 
 def test_row_formats_list_each_paper(batch):

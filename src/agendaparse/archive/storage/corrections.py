@@ -40,9 +40,9 @@ def update_corrections(
     return {pack: changed.get(pack) or _read(store, pack) for pack in papers_with_corrections(store)}
 
 
-def stored_corrections(store: Store, pack: str) -> Corrections | None:
-    """Return the corrections that an archive keeps for a paper, if any."""
-    return _read(store, pack) if store.exists(corrections_name(pack)) else None
+def stored_corrections(store: Store, packs: Iterable[str]) -> dict[str, Corrections]:
+    """Return the corrections that an archive keeps for some papers, by their hashes."""
+    return {pack: _read(store, pack) for pack in packs if store.exists(corrections_name(pack))}
 
 
 def corrections_name(pack: str) -> str:

@@ -1,5 +1,7 @@
 // Goes on from saved corrections: those that the browser has kept, or a file that the user opens.
 
+const LACKS_APPLIED = DATA.pack.corrections.length > 0 && !DATA.follows.length; // a corrected result without its file
+
 // After a reload, or a save in another tab. The last file is taken only if it has all the work that the page has.
 async function resumeLastSave() {
   const file = await rememberedFile();
@@ -27,6 +29,7 @@ function resume(file) {
   DATA.follows = [...file.follows, file.saved];
   DATA.settled = file.changes.slice(0, file.settled);
   restoreChanges(file.changes.slice(file.settled).map((change) => ({ ...change, steps: parsePath(change.path) })));
+  file.withdrawn?.forEach(restoreWithdrawn);
   redraw();
   const message = `This page goes on from the corrections that you saved on ${formatMoment(file.saved)}.`;
   showEarlierFiles(message, actionButton("Start again", startAgain));
@@ -50,14 +53,14 @@ function dropChanges() {
   document.getElementById("quote").hidden = !selected;
 }
 
-// Says so if this browser has saved corrections that the page lacks. Otherwise it shows the given notice, if any.
+// Says so if there are corrections that the page's next file would lack. Otherwise it shows the given notice, if any.
 function showEarlierFiles(...otherwise) {
   const last = earlierFiles().at(-1);
-  if (!last) return showNotice(...otherwise);
-  showNotice(
-    `The corrections that you saved on ${formatMoment(last)} are not on this page. ` +
-      "Keep all the files in one folder, and give that folder as the corrections, to “review” too.",
-  );
+  const advice = "Keep all the files in one folder, and give that folder as the corrections, to “review” too.";
+  if (LACKS_APPLIED)
+    showNotice(`This result is already corrected, and a file saved here has only the new changes. ${advice}`);
+  else if (last) showNotice(`The corrections that you saved on ${formatMoment(last)} are not on this page. ${advice}`);
+  else showNotice(...otherwise);
 }
 
 function showNotice(...parts) {

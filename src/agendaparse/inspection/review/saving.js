@@ -12,17 +12,20 @@ function savedValue(path) {
   if (actionAt(path) === "strike") return null;
   if (path.at(-1) === "motion_index") return savedMotionIndex(path);
   if (value === null || typeof value !== "object") return value;
-  const savedField = (name) => [name, savedValue([...path, name])];
-  if (!Array.isArray(value)) return Object.fromEntries(Object.keys(value).map(savedField));
+  if (!Array.isArray(value)) return savedFields(path);
   const order = path.at(-1) === "clauses" ? clauseOrder(path) : [...value.keys()];
   return order.filter((at) => actionAt([...path, at]) !== "strike").map((at) => savedValue([...path, at]));
+}
+
+function savedFields(path) {
+  return Object.fromEntries(Object.keys(valueAt(path)).map((name) => [name, savedValue([...path, name])]));
 }
 
 // An added decision is saved with the link that the page gave it.
 function savedMotionIndex(path) {
   const index = actionAt(path) ? valueAt(path) : shownValue(path);
   const motions = [...path.slice(0, -3), "motions"];
-  return index === null || WITHDRAWN.has(formatPath([...motions, index])) ? null : savedBefore(motions, index).length;
+  return index === null || WITHDRAWN.has(formatPath([...motions, index])) ? null : savedIndex(motions, index);
 }
 
 // The corrections file. It has enough of each record to find it again in a later version's result.
@@ -84,11 +87,27 @@ function scalarFields(record) {
   return Object.fromEntries(kept);
 }
 
+// The added records that are deleted, each with its list or field. No file has them, but they outlast a reload.
+function withdrawnRecords() {
+  const isInsideDeleted = (path) => path.some((_, end) => actionAt(path.slice(0, end)) === "strike");
+  const paths = [...WITHDRAWN].map(parsePath).filter((path) => valueAt(path) && !isInsideDeleted(path));
+  return paths.map((path) => {
+    const place = typeof path.at(-1) === "number" ? path.slice(0, -1) : path;
+    const steps = place.map((step, at) => (typeof step === "number" ? savedIndex(place.slice(0, at), step) : step));
+    return { steps, value: savedFields(path) };
+  });
+}
+
+// The index that a record has on a page which goes on from the file.
+function savedIndex(list, index) {
+  return savedBefore(list, index).length;
+}
+
 function download() {
   const now = new Date().toISOString();
   const content = { saved: now, ...correctionsFile() };
   DATA.follows = [...DATA.follows, now]; // the next file supersedes this one
-  rememberFile(content);
+  rememberFile({ ...content, withdrawn: withdrawnRecords() });
   const link = make("a", {
     href: URL.createObjectURL(new Blob([JSON.stringify(content, null, 1)], { type: "application/json" })),
     download: `${(DATA.pack.source.name || "paper").replace(/\.\w+$/, "")}-corrections.json`,
@@ -109,6 +128,13 @@ function restoreChanges(changes) {
   }
   renewNotes();
   lastSaved = JSON.stringify(correctionsFile().changes);
+}
+
+function restoreWithdrawn({ steps, value }) {
+  const path = shapeAt(steps).kind === "list" ? [...steps, valueAt(steps).length] : steps;
+  if (path === steps) correct(path, value);
+  else addRecord(path, value);
+  strike(path);
 }
 
 // A saved value, with the fields that later versions added to its records.

@@ -80,6 +80,7 @@ def review(
         source: A path, bytes or a binary file, as for `parse`; or a list of them for a pack that was published in
             parts. An `AgendaPack` on its own is shown without the document.
         pack: An earlier result for the document, such as one from an archive. If None, the document is parsed.
+            So it is if the result is corrected and `corrections` are given, which the page then has as its changes.
         page: The PDF page to show first, from 1.
         lines: For a text or Markdown file, the first and last line to highlight and show first.
         password: The password of an encrypted document.
@@ -100,6 +101,8 @@ def review(
     """
     if isinstance(source, AgendaPack):
         return _render_html(ReviewData(source, []), corrections, page)
+    if pack is not None and pack.corrections and corrections:
+        pack = None
     parts: list[ReviewData] = []
     block_numbers = count(1)
     with using_profile(profile), reader_of(model, answers) as reader, nullcontext() if reader else collector_paused():

@@ -63,6 +63,7 @@ def check(
     compare: bool = False,
     model: ModelLike | None = None,
     answers: str | os.PathLike[str] | None = None,
+    reviewer: Callable[[str], str] | None = None,
 ) -> CheckReport:
     """Find out which results need review. The minutes in an archive are also compared with the council's others.
 
@@ -77,6 +78,8 @@ def check(
             own `parser` is then called with the keyword `profile` too.
         model: A language model as a second reader, as in `parse`, for the default parser.
         answers: The folder of its stored answers, as in `parse`.
+        reviewer: Makes the review page of a paper, given its path. The default shows the parser's result. If your
+            parser applies corrections, give `partial(agendaparse.review, corrections=...)` to go on from them.
 
     Returns:
         The report. A file that cannot be parsed, or a stored result that is damaged, is in it as a paper that needs
@@ -96,9 +99,10 @@ def check(
     with reader_of(model, answers) as reader:
         default = partial(_parse, password=password, profile=loaded, model=reader)
         if not compare or loaded is None:
-            return _check(sources, _FileChecker(parser or default, password, loaded))
+            return _check(sources, _FileChecker(parser or default, reviewer, password, loaded))
         comparer = Comparer(loaded)
-        report = _check(sources, _FileChecker(partial(parser or default, profile=loaded), password, loaded, comparer))
+        files = _FileChecker(partial(parser or default, profile=loaded), reviewer, password, loaded, comparer)
+        report = _check(sources, files)
         return replace(report, comparison=comparer.result())
 
 
@@ -130,6 +134,7 @@ class _FileChecker:
     """Checks local files. Its methods' `named` is false for what was only found in a folder or zip file."""
 
     parser: Parser
+    reviewer: Callable[[str], str] | None
     password: str | None
     profile: Profile | None = None
     comparer: Comparer | None = None
@@ -218,7 +223,7 @@ class _FileChecker:
                 yield _failed(file.source, error)
         else:
             self.unmatched.add(unmatched_in(pack, self.profile))
-            review = partial(_on_disk, partial(_review_paper, self.parser, self.password), file)
+            review = partial(_on_disk, self.reviewer or partial(_review_paper, self.parser, self.password), file)
             yield _from_pack(pack, file.source, load, review)
 
 
