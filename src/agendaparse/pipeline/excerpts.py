@@ -10,13 +10,13 @@ from agendaparse.document import DocumentLayout
 from agendaparse.matching.exempt.doubt import pages_of, withheld_sections
 from agendaparse.matching.exempt.excerpts import private_pages, with_flags_of
 from agendaparse.models import AgendaPack
-from agendaparse.pipeline.parts import GROWTH
 from agendaparse.pipeline.stages import run_stages
 
 if TYPE_CHECKING:
     from agendaparse.model_reader.reader import ModelReader
 
-PAGES_AHEAD = 4  # that are read beyond the last requested one, at first
+PAGES_AHEAD = 4  # that are read beyond the last requested one, at least
+SHARE_AHEAD = 0.25  # of the pages up to that one, so that a long file is seldom read twice
 
 
 def parse_excerpt(
@@ -42,11 +42,11 @@ def parse_excerpt(
 
 def _parse_from_start(last_page: int, lay_out_pages: Callable[[range], DocumentLayout]) -> AgendaPack:
     """Parse a file from its start until the paper that has `last_page` has ended."""
-    ahead = PAGES_AHEAD
+    end = last_page + max(PAGES_AHEAD, int(SHARE_AHEAD * last_page))
     while True:
-        layout = lay_out_pages(range(1, last_page + ahead + 1))
+        layout = lay_out_pages(range(1, end + 1))
         pack = run_stages(layout).pack
         has_ended = any((section.first_page or 0) > last_page for section in pack.sections)
-        if has_ended or layout.source.page_count <= last_page + ahead:
+        if has_ended or end >= layout.source.page_count:
             return pack
-        ahead *= GROWTH
+        end *= 2
