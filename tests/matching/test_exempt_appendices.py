@@ -1,4 +1,4 @@
-"""A report that calls an appendix exempt closes that appendix, and stays public."""
+"""A report or an agenda that calls an appendix exempt closes that appendix, and the report stays public."""
 
 import pytest
 
@@ -22,10 +22,11 @@ ATTACHED = {
 }
 
 
-def closed(*lines, corrections=(), **fields):
+def closed(*lines, corrections=(), agenda=(), **fields):
     sections = [section("report", "#Pier", *lines), *ATTACHED.values()]
     reports = [{"agenda_item": "1", **fields}]
-    pack = m.AgendaPack(source={"sha256": "0" * 64}, sections=sections, reports=reports, corrections=corrections)
+    source = {"sha256": "0" * 64}
+    pack = m.AgendaPack(source=source, agenda=agenda, sections=sections, reports=reports, corrections=corrections)
     names = zip(("report", *ATTACHED), with_exempt_flags(pack).sections, strict=True)
     return " ".join(name for name, found in names if found.exempt)
 
@@ -85,10 +86,36 @@ def test_a_report_that_the_user_calls_exempt_is_so_whole():
     assert closed("Appendix 2 is exempt.", exempt=True, corrections=corrections) == ALL
 
 
-def test_in_an_archive_the_appendix_is_another_file(tmp_path):
+@pytest.mark.parametrize(
+    ("entry", "expected"),
+    [
+        ("1. Pier\n\nAppendix 2 is exempt under paragraph 3 of Schedule 12A.", "2 letter"),
+        ("1. Pier\n\nReport of the Clerk. Appendix 2 is not for publication.", "2 letter"),
+        ("1. Pier\n\nAppendix 2 is confidential.", "2"),
+        ("1. Pier (with an exempt appendix)", "1 2 3a letter"),
+        ("1. Pier - Exempt Appendix", ALL),
+        ("1. Pier\n\nThe report and Appendix 2 are not for publication.", ALL),
+        ("1. Pier\n\nAppendix 2 is not for publication.\n\nThis report is confidential.", ALL),
+        ("## Exempt Items\n\n1. Pier\n\nAppendix 2 is not for publication.", ALL),
+    ],
+)
+def test_its_agenda_item_names_an_appendix(entry, expected):
+    text = f"# Agenda\n\n{entry}\n\n2. Dues\n\n3. Tolls\n"
+    assert closed(agenda=agendaparse.parse_text(text, form="markdown").agenda) == expected
+
+
+NOTICE = "Appendix 2 to this report is not for publication."
+
+
+@pytest.mark.parametrize(
+    ("agenda", "notice"),
+    [(AGENDA, NOTICE), (AGENDA.replace("Ferry Lease", f"Ferry Lease\n\n{NOTICE}"), "")],
+    ids=["report", "agenda"],
+)
+def test_in_an_archive_the_appendix_is_another_file(tmp_path, agenda, notice):
     papers = {
-        "Agenda.md": AGENDA,
-        "Ferry Lease.md": report("Ferry Lease", "Ash", "Appendix 2 to this report is exempt."),
+        "Agenda.md": agenda,
+        "Ferry Lease.md": report("Ferry Lease", "Ash", notice),
         "Item 4 Appendix 1.md": f"# Appendix 1 - Route\n\nThe ferry calls at {PUBLIC}.",
         "Item 4 Appendix 2.md": f"# Appendix 2 - Bids\n\nThe ferry bid of {SECRET} is low.",
     }

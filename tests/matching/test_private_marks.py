@@ -6,6 +6,8 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
+from agendaparse.grammar.meetings.exclusions import Business, find_exempt
+from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.grammar.privacy.marks import has_mark
 from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.matching.exempt.packs import with_renewed_flags
@@ -25,6 +27,8 @@ MARKS = [
     "Closed Session",
     "Press and Public Excluded",
     "Not for Publication",
+    "Non-Public",
+    "Closed to the Press and Public",
     "Confidential Pay Review",
     "Cyfrinachol",
     "Nid i'w gyhoeddi",
@@ -159,6 +163,71 @@ def test_a_marked_e_mail_keeps_its_reason():
 )
 def test_a_question_on_a_form_or_a_status_is_no_mark(text):
     assert not has_mark(text)
+
+
+@pytest.mark.parametrize(
+    ("title", "expected"),
+    [
+        ("Private Staffing Matter", True),
+        ("Staffing (closed to the public)", True),
+        ("Staffing - to be taken in private", True),
+        ("IN CONFIDENCE Depot Lease", True),
+        ("Materion Staffio Cyfrinachol", True),
+        ("Private Hire Matters", False),
+        ("Toilets - closed to the public", False),
+        ("Yearly Review of Exempt Items", False),
+    ],
+)
+def test_a_title_has_a_mark_or_only_a_subject(title, expected):
+    assert has_mark(title) is expected
+
+
+@pytest.mark.parametrize(
+    "group",
+    [
+        "Part 2 - Non-Public Agenda",
+        "Non-Public Items",
+        "Confidential Items for Decision",
+        "Rhan 2 - Materion Cyfrinachol",
+        "Closed Session - in accordance with Standing Order 9",
+    ],
+)
+def test_the_heading_of_a_group_closes_it(group):
+    assert group_heading(group)[1]
+
+
+def closes_next_minute(title, text):
+    first = Business(title, text, 0, body="Elmbury Council Finance & Staffing Committee")
+    return 1 in find_exempt([first, Business("Depot", PRIVATE_TEXT, 0)], minuted=True)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("The Convener moved the meeting into private session.", True),
+        ("It was resolved that the rest of the meeting be held in private.", True),
+        ("Members passed a motion excluding the public from the meeting.", True),
+        ("Councillor Ash proposed that the Council go into confidential business.", True),
+        ("Resolved that the other items be taken as closed business.", True),
+        ("It was agreed that the reports be considered ‘in Committee’.", True),
+        ("Council resolved to move to Part 2.", True),
+        ("Cytunwyd i drafod yr eitem nesaf yn breifat.", True),
+        ("There being no objection the press and public were excluded.", True),
+        ("The Finance and Staffing Committee went into private session.", True),
+        ("The Police and Crime Panel went into private session.", False),
+        ("It was agreed that the matter be considered in committee.", False),
+        ("It was agreed that the next meeting be held in private.", False),
+        ("It was agreed to move to part 2 of the plan.", False),
+        ("No members of the press or public were excluded.", False),
+    ],
+)
+def test_a_sentence_closes_the_meeting_by_its_sense(text, expected):
+    assert closes_next_minute("Reports", text) is expected
+
+
+@pytest.mark.parametrize("text", ["Nid oedd angen.", "This was not reached.", "Members did not pass this."])
+def test_an_exclusion_that_is_only_a_title_may_be_denied(text):
+    assert not closes_next_minute("Exclusion of the Press and Public", text)
 
 
 @pytest.mark.parametrize(

@@ -1,8 +1,8 @@
 """Which rows of an archive are exempt.
 
 The stored flags are those of each file alone, and an earlier release stored fewer. So they are completed as a table is
-read: a paper is also exempt if another file closes its item, or has the report that it is attached to, and that is
-exempt or calls it so.
+read: a paper is also exempt if another file closes its item, or calls it exempt, or has the exempt report that it is
+attached to.
 """
 
 from collections import defaultdict
@@ -18,7 +18,7 @@ from agendaparse.archive.storage.arrow_tables import with_column
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import stored_columns
 from agendaparse.matching.attachments import as_appendix
-from agendaparse.matching.exempt.appendices import ExemptAppendices, combined, exempt_appendices
+from agendaparse.matching.exempt.appendices import ExemptAppendices, combined, exempt_appendices, named_in_exemption
 from agendaparse.matching.exempt.packs import with_exempt_sections
 from agendaparse.matching.exempt.papers import is_exempt_by_item
 from agendaparse.matching.names import ID_HASH_CHARS
@@ -58,7 +58,7 @@ class ExemptRows:
         self._paths: dict[str, frozenset[str]] = {}
         self._appendices: dict[str, dict[int, ExemptAppendices]] = {}
 
-        agenda = stored_columns(catalogue, "agenda_items", "id", "item_id", "exempt")
+        agenda = stored_columns(catalogue, "agenda_items", "id", "item_id", "exempt", "exemption")
         self._closings = grouped(
             agenda.filter(pc.field("exempt") & pc.field("item_id").is_valid()).to_pylist(), "item_id"
         )
@@ -122,7 +122,7 @@ class ExemptRows:
 
     def _paths_alone(self, key: str) -> frozenset[str]:
         if key in self._older and key not in self._own_paths:
-            self._own_paths[key] = frozenset(exempt_paths(self._store.read_pack(self._json_names[key])))
+            self._read_flags(key)
         return self._own_paths.get(key, frozenset())
 
     def _exempt_by_item(self, key: str) -> set[int]:
@@ -132,21 +132,28 @@ class ExemptRows:
             for section in self._unflagged.get(key, ())
             if is_exempt_by_item(
                 section["kind"],
-                is_closed=section["item_id"] in self._closings,
+                is_closed=None in self._named_by_agenda(section),
                 has_exempt_report=any(map(self._is_exempt_report, self._by_item[section["item_id"]])),
             )
             or self._is_exempt_appendix(section)
         }
 
+    def _named_by_agenda(self, section: Row) -> list[ExemptAppendices | None]:
+        """The appendices that each exempt entry for a paper's item names; None for one that closes all of it.
+
+        An earlier release stored such an exemption even for an item that an exclusion closed too.
+        """
+        rows = self._closings.get(section["item_id"], ())
+        return [None if _key(row["id"]) in self._older else named_in_exemption(row["exemption"]) for row in rows]
+
     def _is_exempt_appendix(self, section: Row) -> bool:
-        """Whether a report of its item, in another file, calls a paper exempt."""
+        """Whether the agenda or a report of its item, in another file, calls a paper exempt."""
         key = _key(section["id"])
         reports = (
             row for row in self._by_item[section["item_id"]] if row["kind"] == "report" and _key(row["id"]) != key
         )
-        named = combined(
-            [found for row in reports if (found := self._appendices_of(_key(row["id"])).get(_index(row["id"])))]
-        )
+        by_reports = (self._appendices_of(_key(row["id"])).get(_index(row["id"])) for row in reports)
+        named = combined(list(filter(None, (*self._named_by_agenda(section), *by_reports))))
         if named == ExemptAppendices():
             return False
         pack = self._store.read_pack(self._json_names[key])
@@ -155,9 +162,14 @@ class ExemptRows:
 
     def _appendices_of(self, key: str) -> dict[int, ExemptAppendices]:
         if key in self._may_name_appendix and key not in self._appendices:
-            pack = self._store.read_pack(self._json_names[key])
-            self._appendices[key] = exempt_appendices(pack)
+            self._read_flags(key)
         return self._appendices.get(key, {})
+
+    def _read_flags(self, key: str) -> None:
+        """Open a stored result once, for all that its row of `files` does not say."""
+        pack = self._store.read_pack(self._json_names[key])
+        self._own_paths.setdefault(key, frozenset(exempt_paths(pack)))
+        self._appendices[key] = exempt_appendices(pack)
 
     def _is_exempt_report(self, section: Row) -> bool:
         key, _, path = section["id"].partition("/")

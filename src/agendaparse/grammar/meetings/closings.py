@@ -19,9 +19,9 @@ from agendaparse.grammar.text import contains_any
 MAX_RULE_CHARS = 600  # between the mention of a standing order and the words that are quoted from it
 
 COUNTS = {"item": 1, "two": 2, "three": 3, "four": 4, "five": 5}
-_STEMS = ("exclu", "withdraw", "to leave", "private", "session", "cyhoedd")
+_STEMS = ("exclu", "withdraw", "to leave", "private", "session", "taken as", "cyhoedd")
 _PUBLIC_STEMS = ("press", "public")
-_GOING_STEMS = ("into ", "in '", "in ‘", 'in "', "in “")
+_GOING_STEMS = ("into ", "to part", "in '", "in ‘", 'in "', "in “")
 
 _EXCLUSION = regex.compile(
     rf"""
@@ -29,8 +29,9 @@ _EXCLUSION = regex.compile(
     | \b (?:press|public)\b [^.;]{{0,60}} \b(?:be|been|are|is|was|were) \s (?:\w+\s)? excluded\b  # ... be excluded
     | \b (?:press|public) \W+ exclusion\b
     | (?<!member\sof\sthe\s) \b (?:press|public) \s (?:will\sbe|be|are|were) \s \w+ed \s to \s (?:withdraw|leave)\b
-    | \b (?:moved?|go|went) \s into \s {PRIVATE} \s session\b
-    | \b (?:items?|business)\b [^.;]{{0,40}} \b be \s (?:taken|considered) \s in \s private\b
+    | \b (?:moved?|go|went) \s (?:the\smeeting\s)? into \s {PRIVATE} \s session\b
+    | \b (?:items?|business)\b [^.;]{{0,40}}
+      \b be \s (?: (?:taken|considered) \s in \s private | taken \s as \s {PRIVATE} \s business ) \b
     | \b (?: g?wahardd\w* | eithri(?:o|wyd|r) | [cg]a(?:u|ewyd)\sallan ) \b .{{0,40}} \b cyhoedd\b  # exclude, shut out
     | \b [cg]a(?:u|ewyd) \b .{{0,20}} \b cyhoedd \s allan\b
     | \b cyhoedd\b .{{0,30}} \b eu \s (?:gwahardd|heithrio|cau\sallan) \b                         # be excluded
@@ -39,7 +40,7 @@ _EXCLUSION = regex.compile(
 )
 _IN_PRIVATE = rf"""
     (?: (?:in|into|to|entered|enter) \s (?:an?\s)? {PRIVATE} (?:\s\w+)? \s session | (?=with|in\s) {PUBLIC_EXCLUDED}
-      | (?: (?!in\sconfidence) {IN_PRIVATE} | into \s (?:camera|{SECOND_PART}) )
+      | (?: (?!in\sconfidence) {IN_PRIVATE} | into \s (?:camera|{PRIVATE}\sbusiness) | (?:in)?to \s {SECOND_PART} )
         (?= \s*(?:$|[.,;:(]) | \s(?:to|for|at|as|due|because|under|and|with|from)\b ) )
 """
 # A council that goes "into committee" sends the public out. Business that was "discussed in committee" need not be so.
@@ -48,7 +49,7 @@ _IN_COMMITTEE = r"""
     (?= \s*(?:$|[.,;:(]) | \s(?:to|for|at|as|due|because|under|and|with|in\sorder)\b )
 """
 _THIS_BUSINESS = r"""
-    (?:this|following|next|remaining|remainder|rest) \s (?:\w+\s){0,2}
+    (?:this|following|next(?!\smeeting)|remaining|remainder|rest) \s (?:\w+\s){0,2}
     (?:item|matter|business|meeting|agenda|report|application|discussion|debate|hearing|minute|proceeding)s?
 """
 _THOSE_MEETING = f"(?:meeting|members|{BODY_NOUN}|{CLLRS})"
@@ -67,9 +68,14 @@ _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe 
            | took | considered | discussed | heard ) \s (?:the\s)? {_THIS_BUSINESS} \s {_IN_PRIVATE}
     | \b (?: {_THOSE_MEETING} \s (?:(?:then|now|do|should)\s)?
            | (?:resolved|agreed|proposed|voted|\w+ed\sby\s[^.;]{{1,60}}) \W+ (?:to|that\swe) \s )
-      (?:go(?:es)?|went|move[sd]?|proceed(?:ed)?|continued?|resolved?\sitself) \s {_IN_COMMITTEE}
+      (?:go(?:es)?|went|move[sd]?|proceed(?:ed)?|continued?|resolved?\sitself)
+      \s (?: {_IN_COMMITTEE} | (?=into) {_IN_PRIVATE} )
+    | \b (?:resolved|agreed) \W+ that \s (?:the|this) \s
+      (?: (?:\w+\sof\sthe\s)? meeting \s (?:now\s)? be \s (?:held|continued|conducted) \s {_IN_PRIVATE}
+        | \w+ \s be \s \w+ \s (?=['‘"“]) {_IN_COMMITTEE} )
     | \b (?=following|next|remain) {_THIS_BUSINESS} \s (?:was|were|be) \s \w+ \s {_IN_COMMITTEE}
-    | \b (?:cytunwyd|penderfynwyd) \b [^.;]{{0,60}} \b (?:i|mewn) \s {PRIVATE_SESSION}          # agreed to go into one
+    | \b (?:cytunwyd|penderfynwyd) \b [^.;]{{0,60}}                                           # agreed ...
+      \b (?: (?:i|mewn) \s {PRIVATE_SESSION} | eitem(?:au)? \s (?:\w+\s)? {IN_PRIVATE} )         # to take it in private
     | (?:^|\.\s) {PUBLIC_EXCLUDED} (?= \W*$ | \s (?:at|from\sth\w+\smeeting|for) \b )  # Public excluded at 8 pm.
     # A named committee that "met" is usually another, whose work is being reported.
     | (?:^|\.\s) (?:the\s)? {_THOSE_MEETING} \s (?:now\s)? {_MET_IN_PRIVATE}
@@ -115,7 +121,7 @@ _OTHER_MEETING = regex.compile(
 )
 _BODY_THAT_MEETS = regex.compile(  # "the District Council went", "from the Cabinet meeting"
     rf"""
-    \b the \s (?P<name> (?:(?-i:\p{{Lu}})[\w&-]*\s){{0,4}} ) (?P<noun>{BODY_NOUN}) (?:['’]s)?
+    \b the \s (?: (?P<name>(?-i:\p{{Lu}})[\w&-]*) \s (?:(?:and|&)\s)? ){{0,4}} (?P<noun>{BODY_NOUN}) (?:['’]s)?
     \s (?:(?:then|had|has|was)\s)? (?:meeting|met|sat|went|moved|continued|entered|excluded) \b
     """,
     regex.IX,
@@ -147,10 +153,12 @@ _MAKES_RULE = regex.compile(
 _POWER = regex.compile(r"\b(?:may|shall|can)\s(?:\w+,?\s){0,3}exclu", regex.IX)
 _DECIDED = regex.compile(r"^[^\"“‘]*\b(?:resolved|agreed|were|went|moved|proposed)\b", regex.IX)
 _CUE_ONLY = regex.compile(r"\b(?:resolved|agreed)(?:\sthat)?\W*$", regex.IX)
+_NO = r"(?<!\b(?:being|with)\s) no"  # not "There being no objection"
 _NOT_PASSED = regex.compile(
     rf"""
-      \b (?:not|no|unnecessary|whether|why|would|might|could)\b (?:\s\w+){{0,6}} \s exclu    # no need to exclude
-    | \b (?:not|no|unnecessary)\b (?:\s\w+){{0,2}} \s (?:go|move) \s into \b
+      \b (?: not | {_NO} (?:\smembers\sof\sthe)? | unnecessary | whether | why | would | might | could ) \b
+      (?:\s\w+){{0,6}} \s exclu                                                              # no need to exclude
+    | \b (?:not|{_NO}|unnecessary)\b (?:\s\w+){{0,2}} \s (?:go|move) \s into \b
     | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:{DEFEATED}|withdrawn|not\sseconded)\b
     | (?: \b(?:motion|proposal|this) | (?:^|[,.;]\s|\b(?:but|vote|hands)\s)(?:it|which) ) \s (?:was\s)? {LOST} \b
       (?! \s (?:\w+ly\s)? (?:under|within|in(?:to)?|outside|due(?!\sto)|to\sbe) \b )         # not "this fell under"
@@ -162,8 +170,10 @@ _NOT_PASSED = regex.compile(
 _NOT_NEEDED = regex.compile(r"\W*(?:\w+\s){0,3}not\s(?:required|necessary|needed)\W*", regex.IX)
 _NOTHING_TO_CLOSE = regex.compile(  # under the title of an exclusion
     r"""
-      \b (?: none (?!\sagainst) | nil | n/a | nothing | unnecessary | deferred | withdrawn | dim | identify | whether
-           | not \s (?:\w+\s){0,2} (?:required|needed|necessary|applicable|moved|used|put|taken|proposed|passed|agreed)
+      \b (?: none (?!\sagainst) | nil | n/a | nothing | unnecessary | deferred | withdrawn | identify | whether
+           | dim | nid \s oedd
+           | not \s (?:\w+\s){0,2}
+             (?:required|needed|necessary|applicable|reached|moved?|used|put|taken|proposed|pass(?:ed)?|agreed?)
            | no \s (?:\w+\s){0,3} (?:items?|business|matters?|need|resolution|exclusion|requirement|reports?)
            | (?:in|remain\w*|stay\w*) \s (?:open|public(?!\sinterest)) ) \b
     | ^no\W*$
@@ -185,7 +195,7 @@ _SETTLED = regex.compile(
 )
 _PASSED = regex.compile(
     rf"""
-      \b (?:{_RESOLVED}|were|been|went|moved|\w+wyd) \b | ^\W*that\b | \bbe\sexcluded
+      \b (?:{_RESOLVED}|were|been|went|moved|passed|\w+wyd) \b | ^\W*that\b | \bbe\sexcluded
     | \b (?:{_THOSE_MEETING}|chair\w*|convener|mayor) \b [^.;]{{0,160}} (?<!\bha[ds]) \s excluded \s (?:the|members) \b
     """,
     regex.IX,
@@ -298,7 +308,7 @@ def _reports_other_body(sentence: str, before: str, own_name: str | None) -> boo
     body = _BODY_THAT_MEETS.search(sentence)
     if body is None or own_name is None or not _REPORTING.search(f"{before} {sentence}"):
         return False
-    words = body["name"].split() if _OWN_BODY.fullmatch(body["noun"]) else [body["noun"]]
+    words = body.captures("name") if _OWN_BODY.fullmatch(body["noun"]) else [body["noun"]]
     return any(word.lower() not in f"full {own_name.lower()}" for word in words)
 
 

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.phrases import Phrases, words_of
+from agendaparse.grammar.privacy.appendices import marks_only_appendices
 from agendaparse.grammar.privacy.grounds import GROUND, cited_ground
 from agendaparse.grammar.privacy.marks import has_mark
 from agendaparse.grammar.privacy.words import (
@@ -29,7 +30,8 @@ GROUP_HEADINGS: tuple[tuple[bool, str, str, str], ...] = (
     (False, f"unrestricted unclassified open available public agored cyhoeddus|{_BUSINESS}", f"press {_TAKEN}", "and"),
     (False, f"non|exempt restricted|{_BUSINESS}", "", ""),
     (True, f"{' '.join(PRIVATE_WORDS)} confidence heithrio|{_BUSINESS} information section gwybodaeth",
-     f"or and wedi i u {_TAKEN}", ""),
+     f"or and for decision noting wedi i u {_TAKEN}", ""),
+    (True, f"non|public|{_BUSINESS}", "", ""),
     (True, "exclude exclusion excluded absence|press public", f"agenda motion of and from during for {_TAKEN}", ""),
     (True, f"in|{' '.join(NOUNS_AFTER_IN)}", _TAKEN, ""),
     (True, "in|committee", "item business to be taken", ""),  # not "Matters dealt with in Committee"
@@ -46,7 +48,7 @@ _CLOSED_WORD = rf"""
 """
 _PART_OF = regex.compile(
     rf"""
-    (?P<kind>part|section) \s+ (?P<number>[1-4]|i{{1,3}}|iv|[a-d]|one|two|three|four)    # Part II
+    (?P<kind>part|rhan|section) \s+ (?P<number>[1-4]|i{{1,3}}|iv|[a-d]|one|two|three|four)  # Part II
     (?:\s+(?:items?|business))?
     (?P<rest> \s*[:(–—-].{{0,120}}                                                       # ... - Open to the public
             | \s(?:.{{0,90}}\b)? {_CLOSED_WORD} .{{0,80}} )?                             # ... Items that are exempt
@@ -105,7 +107,7 @@ _EXEMPTION_WORD = regex.compile(
     regex.IX,
 )
 _GROUPS = Phrases(GROUP_HEADINGS)
-_NOTE = regex.compile(r"\s*\(.*$", regex.DOTALL)
+_NOTE = regex.compile(r"\s*(?:\(|[-–—]\s(?i:in accordance with)\b).*$", regex.DOTALL)
 _MAX_GROUP_CHARS = 140
 _WHOLE_TEXT_SHARE = 0.98  # from which a sentence is all of its paragraph
 
@@ -169,7 +171,8 @@ def find_ground(text: str) -> Ground | None:
     marked = _MARKED.search(text)
     if marked is not None and (marked["certain"] or has_mark(marked.group())) and (found is None or not found.text):
         words = marked.group()[1:-1].strip()
-        return Ground(words if any(c.isdecimal() for c in words) else "", marked.group())
+        says_more = any(c.isdecimal() for c in words) or marks_only_appendices(words)
+        return Ground(words if says_more else "", marked.group())
     if found is None:
         return None
     start = text.index(found.printed)
@@ -177,12 +180,11 @@ def find_ground(text: str) -> Ground | None:
         if bracket.start() <= start < bracket.end() and len(bracket.group()) > len(found.printed):
             return Ground(bracket.group()[1:-1].strip(), bracket.group())
     offset, words = max(sentence for sentence in sentences(text) if sentence[0] <= start)
-    if found.text:
-        words = words.strip()
-        if _EXEMPTION_WORD.search(words) and (
-            offset or len(words) < _WHOLE_TEXT_SHARE * len(text) or _EXEMPTION_WORD.match(words)
-        ):
-            return Ground(words if offset else words.strip(" ."), words)
+    words = words.strip()
+    is_own_sentence = offset or len(words) < _WHOLE_TEXT_SHARE * len(text) or _EXEMPTION_WORD.match(words)
+    is_notice = words.endswith(".") and marks_only_appendices(words)  # a title has no full stop
+    if is_notice or (found.text and is_own_sentence and _EXEMPTION_WORD.search(words)):
+        return Ground(words if offset else words.strip(" ."), words)
     return found
 
 

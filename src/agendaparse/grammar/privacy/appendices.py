@@ -32,7 +32,10 @@ _STARTS_TITLE = regex.compile(r"\s*[-–—:(|\[\p{Lu}]")
 _MENTION = regex.compile(rf"\b{_NOUN}\b", regex.IX)
 _ATTACHED = regex.compile(rf"\b(?:{_NOUN}|attached|appended|below|overleaf)\b", regex.IX)
 _IN_PART = regex.compile(  # without one of these, the words may be the title of the appendix itself
-    r"\b(?:is|are|only|contains?|yes|open|public(?![\s-]excluded)|unrestricted|part(?:ly|ially)?\sexempt|except)\b",
+    r"""
+    \b (?: is | are | only | contains? | yes | open | (?<!non-) public (?![\s-]excluded) | unrestricted | except
+         | part(?:ly|ially)? \s exempt | (?:with|has|includes) \s (?:\w+\s)? (?:exempt|confidential) ) \b
+    """,
     regex.IX,
 )
 _ITSELF = regex.compile(

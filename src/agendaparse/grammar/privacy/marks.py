@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.privacy.words import (
     BUSINESS_NOUN,
     CONFIDENTIAL,
+    IN_PRIVATE,
     MARK,
     NOT_FOR_PUBLICATION,
     NOT_PUBLIC,
@@ -34,17 +35,18 @@ _SUBJECT = rf"""
 """
 _KNOWN_SUBJECT = regex.compile(_SUBJECT, regex.IX)
 _NOT_DENIED = r"(?<! \b(?:non?|not)[\ -] ) \b"
+_PRIVATE_TOPIC = r"(?:staff(?:ing)?|personnel|hr|employment|legal|contract(?:ual)?|commercial)"  # not "hire" or "road"
 _SEPARATOR = regex.compile(r"[()\[\]|:;•*–—] | \s[-/]\s? | -\s | \.\s", regex.IX)
 _AROUND_MARK = regex.compile(
     r"\b (?: page | \d+\ of\ \d+ | \d+ | draft | final | copy | v\d+ ) \b | [.,'‘’\"“”]", regex.IX
 )
 _MARKED_PART = regex.compile(
     rf"""
-      (?:(?:taken|held|heard|considered|discussed)\s)?
+      (?:(?:to\sbe\s)?(?:taken|held|heard|considered|discussed)\s)?
       (?: {MARK} | (?:in\s|mewn\s)? {PRIVATE_SESSION} )                         # (taken in closed session)
     | (?:part\s(?:ii|two)\s)? (?:{MARK}|{PRIVATE}) \s {PAPER_NOUN} (?:\s\w)?    # Restricted Appendix B
     | {MARK} \s (?:para(?:graph)?s?|under|by\svirtue) \b .*                     # Restricted under paragraph 3
-    | (?:eitem(?:au)?|mater(?:ion)?|adroddiad|cofnodion|atodiad) \s {PRIVATE}
+    | (?:eitem(?:au)?|mater(?:ion)?|adroddiad|cofnodion|atodiad) \s (?:{PRIVATE}|\w+\s{CONFIDENTIAL})
     | (?:strictly\s|{NOT_PUBLIC}\s(?:and|&)\s)? {CONFIDENTIAL} \s .*            # Confidential pay review
     """,
     regex.IX,
@@ -52,10 +54,12 @@ _MARKED_PART = regex.compile(
 _MARKED_PHRASE = regex.compile(
     rf"""
       {NOT_FOR_PUBLICATION}
-    | {_NOT_DENIED} (?:{PRIVATE}|excluded) \s (?:{BUSINESS_NOUN}|minutes?|report) \b  # To sign the confidential minutes
+    | {_NOT_DENIED} (?<!review\sof\s) (?:{PRIVATE}|excluded) \s (?:{_PRIVATE_TOPIC}\s)?
+      (?:{BUSINESS_NOUN}|minutes?|report) \b                                            # Private Staffing Matter
     | (?<!\b(?:to|be)\b.{{0,80}}) \b in \s {PRIVATE_SESSION} $                          # Staffing in closed session
-    | ^\W* (?: in\s?camera | {PRIVATE_SESSION} (?!\s(?:room|area|space)) ) \b | \(closed\)$
-    | ^ (?-i: (?=\p{{Lu}}{{2}}) ) {NOT_PUBLIC} (?-i: \ \p{{L}}\p{{Ll}} )              # RESTRICTED Land Sale
+    | ^\W* (?: in\s?camera | {PRIVATE_SESSION} (?!\s(?:room|area|space)) ) \b
+    | \( closed (?:\sto\s(?:the\s)?public)? \) $
+    | ^ (?-i: (?=\p{{Lu}}{{2}}) ) (?:{NOT_PUBLIC}|{IN_PRIVATE}) (?-i: \ \p{{L}}\p{{Ll}} )  # RESTRICTED Land Sale
     | (?-i: \p{{Ll}} [\ \d]+ (?=\p{{Lu}}{{2}}) ) {MARK} $                             # Land Sale RESTRICTED
     """,
     regex.IX,
@@ -86,11 +90,11 @@ _WORD_IN_NAME = regex.compile(
     """,
     regex.IX,
 )
-_JOINER = regex.compile(r"_|(?<=\S)-(?=\S)")  # between the words of a file's name
+_JOINER = regex.compile(r"_|(?<=\S)(?<!(?i:\bnon))-(?=\S)")  # between the words of a file's name
 _SUFFIX = regex.compile(r"\.\w{2,4}$")
 _LAST_WORDS = regex.compile(  # "pier private", where the word has nothing to describe
     rf"""
-    (?<! \b (?:and|or|non?|not|is|be|are|go(?:ing|es)?|business|public) \s )
+    (?<! \b (?:and|or|non?|not|is|be|are|go(?:ing|es)?|business|public) [\s-] )
     \b (?:{MARK}|{PRIVATE_SESSION}) [\s\d()]* $
     """,
     regex.IX,

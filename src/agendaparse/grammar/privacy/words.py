@@ -10,7 +10,7 @@ from agendaparse.grammar.text import contains_any
 # These are seldom used for anything else. Welsh changes the first letter of a word after some others.
 _CONFIDENTIAL_WORDS = ("confidential", "exempt", "cyfrinachol", "gyfrinachol", "eithriedig", "esempt")
 # These also describe land, firms and roads, so they count only alone, or with a noun for a paper or for business.
-_EVERYDAY_WORDS = ("private", "restricted", "preifat", "breifat", "cyfyngedig")
+_EVERYDAY_WORDS = ("private", "restricted", "non-public", "preifat", "breifat", "cyfyngedig")
 _CLOSED_WORDS = ("closed", "caeedig", "gaeedig")  # alone, these are a status: "Mill Lane - Closed"
 
 PRIVATE_WORDS = (*_CONFIDENTIAL_WORDS, *_EVERYDAY_WORDS, *_CLOSED_WORDS)
@@ -25,7 +25,10 @@ NOT_FOR_PUBLICATION = r"""
       | (?:ddim|nid) \s i.?w \s [gc]yhoeddi )
 """
 _PUBLIC = r"(?:the\s)? (?:(?:press|public)\s(?:and|&)\s)? (?:press|public)"
-PUBLIC_EXCLUDED = rf"(?: (?:with\s)? {_PUBLIC} [\s-] excluded | (?:not\sopen\sto|in\sthe\sabsence\sof) \s {_PUBLIC} )"
+PUBLIC_EXCLUDED = rf"""
+    (?: (?:with\s)? {_PUBLIC} [\s-] excluded
+      | (?: not\sopen\sto | in\sthe\sabsence\sof | closed\sto(?=.{{1,16}}press) ) \s {_PUBLIC} )  # a park has no press
+"""
 PRIVATE_SESSION = rf"(?: {PRIVATE} \s (?:session|meeting) | (?:sesiwn|cyfarfod) \s {PRIVATE} )"
 IN_PRIVATE = rf"(?: in [\s-]? (?:{any_of(NOUNS_AFTER_IN)}) | behind \s closed \s doors | yn \s breifat )"
 

@@ -1,4 +1,4 @@
-"""Find the appendices that a report calls exempt. They need no mark of their own, and the report stays public."""
+"""Find the appendices that a report or an agenda calls exempt. They need no mark, and the report stays public."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
@@ -21,12 +21,12 @@ from agendaparse.grammar.reports.markings import (
 )
 from agendaparse.matching.exempt.headings import inner_headings, lines_of
 from agendaparse.matching.papers import label_in, listed_appendix
-from agendaparse.models import AgendaPack, Report, Section
+from agendaparse.models import AgendaItem, AgendaPack, Report, Section
 from agendaparse.models.navigation import SectionIndex, file_of
 
 
 class ExemptAppendices(NamedTuple):
-    """What some reports say of their appendices.
+    """What some reports, or their agenda item, say of their appendices.
 
     Attributes:
         labels: Those that they call exempt: "b" for "Appendix B".
@@ -66,6 +66,20 @@ def exempt_appendices(pack: AgendaPack) -> dict[int, ExemptAppendices]:
     return found
 
 
+def named_in_exemption(exemption: str | None) -> ExemptAppendices | None:
+    """What the exemption of an agenda item says, or None if it closes more than appendices, as an exclusion may."""
+    if exemption is None or not marks_only_appendices(exemption) or "exclu" in exemption.lower():
+        return None
+    return ExemptAppendices(frozenset(_labels_in(exemption)), is_marked=True)
+
+
+def named_in_item(item: AgendaItem) -> ExemptAppendices:
+    """What an agenda item says of the appendices of its report."""
+    texts = filter(has_privacy_word, (item.title, item.description or ""))
+    mentioned = ExemptAppendices(frozenset(label for text in texts for label in exempt_labels(text)))
+    return combined([mentioned, named_in_exemption(item.exemption) or mentioned])
+
+
 def appendix_notices(report: Report, section: Section) -> list[str]:
     """The markings that make a report exempt in part, if all of them are about its appendices; else none."""
     if not report.exempt or section.kind != "report":
@@ -90,11 +104,15 @@ def _markings(report: Report, section: Section) -> Iterator[str]:
 
 def _exempt_labels(report: Report, section: Section, notices: Iterable[str]) -> Iterator[str]:
     for notice in notices:
-        yield from list(exempt_labels(notice)) or named_labels(notice)  # "Yes - Appendix 2"
+        yield from _labels_in(notice)
     yield from filter(None, (listed_appendix(entry).label for entry in report.appendices if has_mark(entry)))
     for text in (block.full_text for block in section.blocks):
         if has_privacy_word(text) or cited_ground(text):
             yield from exempt_labels(text)
+
+
+def _labels_in(notice: str) -> Iterable[str]:
+    return list(exempt_labels(notice)) or named_labels(notice)  # "Yes - Appendix 2"
 
 
 def _labels_of(pack: AgendaPack, section: Section) -> Iterator[str]:

@@ -7,7 +7,13 @@ from agendaparse.grammar.meetings.exclusions import heads_private_minutes
 from agendaparse.grammar.privacy.appendices import marks_only_appendices
 from agendaparse.grammar.privacy.marks import is_private_file, marks_file_name, marks_mail
 from agendaparse.grammar.reports.markings import TITLE_BLOCKS, TOP_BLOCKS, marks_margin, may_be_marked, read_markings
-from agendaparse.matching.exempt.appendices import appendix_notices, combined, exempt_appendices
+from agendaparse.matching.exempt.appendices import (
+    appendix_notices,
+    combined,
+    exempt_appendices,
+    named_in_exemption,
+    named_in_item,
+)
 from agendaparse.matching.exempt.flags import Corrected
 from agendaparse.matching.exempt.headings import has_marked_part, lines_of, page_of
 from agendaparse.matching.exempt.part_two import part_two_papers
@@ -25,16 +31,18 @@ def exempt_sections(pack: AgendaPack, index: SectionIndex, corrected: Corrected)
     marked = {at for at, section in enumerate(sections) if section.exempt}
     marked |= set(_marked_sections(pack, index, corrected)) - corrected.sections
     numbered = zip(pack.agenda, full_numbers(pack.agenda), strict=True)
-    closed = {number_key(number) for item, number in numbered if item.exempt and number}
+    items = group_by(((item, number) for item, number in numbered if number), lambda pair: number_key(pair[1]))
     named = exempt_appendices(pack)
     by_item = set()
     for key, own in group_by(range(len(sections)), lambda at: _item_of(sections[at])).items():
         has_exempt_report = any(sections[at].kind == "report" and at in marked for at in own)
-        appendices = combined([named[at] for at in own if at in named])
+        listed = [item for item, _ in items.get(key, ())]
+        is_closed = any(item.exempt and named_in_exemption(item.exemption) is None for item in listed)
+        appendices = combined([*map(named_in_item, listed), *(named[at] for at in own if at in named)])
         by_item |= {
             at
             for at in own
-            if is_exempt_by_item(sections[at].kind, is_closed=key in closed, has_exempt_report=has_exempt_report)
+            if is_exempt_by_item(sections[at].kind, is_closed=is_closed, has_exempt_report=has_exempt_report)
             or appendices.closes(pack, sections[at])
         }
     return marked | (by_item - corrected.sections)

@@ -11,14 +11,23 @@ from agendaparse.extractors.agenda.records.description import join_description, 
 from agendaparse.extractors.common.contacts import read_contacts
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.exclusions import Business, considers_exclusion, find_exempt, find_possibly_closed
+from agendaparse.grammar.meetings.exclusions import (
+    Business,
+    considers_exclusion,
+    find_exempt,
+    find_possibly_closed,
+    is_closed_title,
+)
 from agendaparse.grammar.meetings.exempt import find_exemption, find_ground, group_heading, without_ground
 from agendaparse.grammar.meetings.withdrawals import is_withdrawal_note, is_withdrawn_title
 from agendaparse.grammar.names.posts import is_name
 from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.privacy.appendices import marks_only_appendices
+from agendaparse.grammar.privacy.grounds import cited_ground
 from agendaparse.grammar.reports.contact_labels import is_contact_line, names_contact
 from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.reports.markings import states_exemption
 from agendaparse.grammar.text import folded_words
 from agendaparse.models.agenda import AgendaItem, ItemDocument
 from agendaparse.models.common import Contact, PageRange
@@ -102,9 +111,18 @@ def _inherited_ground(causes: _Causes) -> tuple[str | None, list[Block]]:
     return None, []
 
 
+def _is_closed_whole(details: _Details, causes: _Causes) -> bool:
+    """Whether anything besides its ground makes an item exempt: a heading, an exclusion or a second mark."""
+    texts = [paragraph.text for paragraph in details.paragraphs]
+    marks = (text for text in texts if find_ground(text) or states_exemption(text))
+    return len(causes) > 1 or is_closed_title(details.title) or not all(map(marks_only_appendices, marks))
+
+
 def _item(listed: ListedItem, details: _Details, group: str | None, causes: _Causes, ctx: Context) -> AgendaItem:
     title = listed.title
     ground, cited = (details.ground, []) if causes and details.ground else _inherited_ground(causes)
+    if ground and marks_only_appendices(ground) and (ground != details.ground or _is_closed_whole(details, causes)):
+        ground = cited_ground(ground)  # the rest would say that the report is public
     if details.withdrawn and any(entry.struck for entry in listed.entries):
         ctx.add_diagnostic("struck-text-removed", f"Item {listed.number or title!r} is struck through.", listed.blocks)
     return AgendaItem(
