@@ -13,7 +13,7 @@ from types import BuiltinFunctionType, FrameType, ModuleType, TracebackType
 
 LIBRARIES = frozenset(
     """camelot cssselect2 cv2 ftfy lxml markdown_it numpy pandas pdfminer pdfplumber pikepdf PIL pydantic
-    pydantic_core pypdfium2 regex tinycss2 webencodings""".split()
+    pydantic_core pypdfium2 regex snowballstemmer tinycss2 webencodings""".split()
 )
 """The packages that a parse imports, which a test compares with the source. What they use is found in a traceback."""
 
