@@ -75,6 +75,12 @@ def test_minutes_are_preferred_to_a_notice_of_decisions():
     assert [one.text for found in pack.minutes for one in found.decisions()] == ["that it be let."]
 
 
+def test_the_minutes_of_a_decision_session_are_no_notice():
+    final = minutes({"Pier": "the pier be let"}, top="")
+    pack = merged(final, minutes({"Pier": "it be let"}, top="DRAFT"), names=("Decision Session 4 June", "b"))
+    assert [one.text for found in pack.minutes for one in found.decisions()] == ["that the pier be let."]
+
+
 @pytest.mark.parametrize(
     ("heading", "name"), [("Decision Notice", "a"), ("Decision Notice\n\nFINAL", "a"), ("", "Decisions 4 June Cabinet")]
 )
