@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from agendaparse.document.blocks import Block
+from agendaparse.grammar.decisions.kinds import introduces_clauses
 from agendaparse.grammar.label_ends import ends_with_colon
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.sentences import is_finished
@@ -45,7 +46,9 @@ def without_subheadings(clause: Sequence[Block]) -> list[Block]:
     end = len(clause)
     for index in reversed(range(1, len(clause))):
         above, line = clause[index - 1], clause[index]
-        if line.label is not None or line.bullet or line.table is not None or line.text[:1].islower():
+        if line.label is not None or line.bullet or line.table is not None:
+            break
+        if line.text[:1].islower() and not (_is_complete(above) and introduces_clauses(line.text)):  # "and to note:"
             break
         is_lead_in = ends_with_colon(line.text)
         stands_out = line.kind == "heading" or line.emphasis > clause[0].emphasis

@@ -332,3 +332,16 @@ def test_labelled_parts_in_markdown_need_no_empty_lines(above):
     text = f"# Cabinet\n## Gritting\nAuthor: Jo Fir\n{above}\nRecommendation: To buy salt.\nReason: It is cheap."
     (found,) = agendaparse.extract_reports(text=text)
     assert (found.author, [one.text for one in found.recommendations]) == ("Jo Fir", ["To buy salt."])
+
+
+@pytest.mark.parametrize(
+    ("first", "line", "expected"),
+    [
+        ("The salt;", "and to note:", "The salt;"),
+        ("The salt.", "but that the following be deferred:", "The salt."),
+        ("The salt.", "in these streets:", "The salt. in these streets:"),
+    ],
+)
+def test_a_lead_in_in_lower_case_is_no_part_of_the_clause_above(first, line, expected):
+    (found,) = recommendations(f"# Recommendations\nTo approve:\n1. {first}\n{line}\n2. The van.")
+    assert [clause.text for clause in found.clauses] == [expected, "The van."]
