@@ -35,6 +35,11 @@ def decisions(text):
         "Option B was selected.",
         "Members declined the offer of a bench.",
         "The Council turned down the club's application.",
+        "Members declined to fund the slide.",
+        "Members opted against a new slide.",
+        "Members picked the cheapest quote.",
+        "Members gave the Clerk the go-ahead to order the swings.",
+        "Reed & Son were chosen as the contractor.",
     ],
 )
 def test_a_choice_of_the_meeting_is_a_decision(sentence):
@@ -57,6 +62,12 @@ def test_a_choice_of_the_meeting_is_a_decision(sentence):
         "Members declined the opportunity to speak.",
         "The District Council declined the application.",
         "If members chose the cheaper quote, the work could start in May.",
+        "Members declined to comment.",
+        "The contractor declined to repair the gate.",
+        "The Council declined our application for funding.",
+        "Members chose to remain standing for the silence.",
+        "Members picked up the design from the office.",
+        "The design was chosen to match the church.",
     ],
 )
 def test_other_choices_are_no_decisions(sentence):

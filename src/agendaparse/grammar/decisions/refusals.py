@@ -33,7 +33,7 @@ _TURNED_DOWN = regex.compile(  # only of a request or a proposal: not "numbers d
 )
 _MEETING_DECLINES = regex.compile(  # but not "Members declined the opportunity to speak"
     rf"""\b (?: members | {CLLRS} | council | committee | cabinet ) \s (?:\w+ly\s)? (?: declined | turned\sdown )
-    \s (?:\S+\s){{1,2}} (?: offer | application | proposal | tender | bid ) s? \b""",
+    \s (?! our \b ) (?:\S+\s){{1,2}} (?: offer | application | proposal | tender | bid ) s? \b""",
     regex.IX,
 )
 _STEMS = ("not ", "didn", "declined", "refused", "turned")  # a cheap test before those two
