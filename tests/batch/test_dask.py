@@ -70,4 +70,5 @@ def test_the_memory_limit_is_enforced_inside_a_dask_worker(cluster, tmp_path):
 def test_a_partial_result_is_stored_and_completed_on_dask(tmp_path):
     pytest.importorskip("distributed")
     with closing(make_engine("dask", workers=1)) as engine:
+        assert engine.is_local
         check_partial_result_and_retry(engine, tmp_path)

@@ -32,6 +32,10 @@ class Engine(Protocol):
     def width(self) -> int:
         """Number of files that are parsed at once."""
 
+    @property
+    def is_local(self) -> bool:
+        """Whether the run started its workers itself, so that they share its temporary files."""
+
     def submit(self, function: Callable[..., Any], *args: object) -> Future[Any]:
         """Schedule a call."""
 
@@ -44,6 +48,8 @@ class Engine(Protocol):
 
 class Local:
     """This machine: a thread for each worker, each with a supervised child process."""
+
+    is_local = True
 
     def __init__(self, workers: int) -> None:
         """Create the thread pool. Processes start on first use."""
@@ -76,6 +82,7 @@ class Dask:
             distributed: Any = import_module("distributed")
         except ImportError as error:
             raise MissingExtraError("Dask is not installed.", remedy=how_to_install("dask")) from error
+        self.is_local = cluster is None
         self._cluster: Any = None
         try:
             if cluster is None:
@@ -114,6 +121,8 @@ class Dask:
 
 class Ray:
     """A running Ray cluster. None is ever started, because a new one contacts cloud providers' metadata addresses."""
+
+    is_local = False
 
     def __init__(self, cluster: str | None) -> None:
         """Join the cluster at `cluster` or `RAY_ADDRESS`, unless the program is already connected to one."""

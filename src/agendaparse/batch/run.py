@@ -46,7 +46,7 @@ from agendaparse.archive.syncing import delete_repeats
 from agendaparse.archive.writing.locations import update_locations
 from agendaparse.archive.writing.writer import remove_files, set_council
 from agendaparse.batch.displays import summary_view
-from agendaparse.batch.engines import Engine, Local
+from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import MODELLED, PROFILED, Job, Outcome, Setup, Waiting, mark_in
 from agendaparse.batch.locations import MissingPapers, archived_files
 from agendaparse.batch.lost_results import LostResults
@@ -304,8 +304,8 @@ class BatchRun:
 
     @contextmanager
     def _folder_of_documents(self) -> Iterator[Path | None]:
-        """A private folder for a run that may parse its files again. The workers of a cluster could not share it."""
-        if self._model_queue is None or not isinstance(self._engine, Local):
+        """A private folder for a run that may parse its files again. Workers elsewhere could not share it."""
+        if self._model_queue is None or not self._engine.is_local:
             yield None
             return
         with TemporaryDirectory(prefix="agendaparse-", ignore_cleanup_errors=True) as folder:
