@@ -15,7 +15,7 @@ from agendaparse.grammar.applications import labels
 from agendaparse.grammar.attendance import labels as attendance_labels
 from agendaparse.grammar.debates import motion_lines, move_cues, questions, results, roll_calls, voters, votes
 from agendaparse.grammar.decisions import choices, cues, deferrals, kinds, main_verbs, refusals
-from agendaparse.grammar.meetings import closing_words, exclusions
+from agendaparse.grammar.meetings import closing_words
 from agendaparse.grammar.names import person
 from agendaparse.grammar.numbers import units
 from agendaparse.grammar.reports import appendices, headings
@@ -54,8 +54,10 @@ GUARDS = {
         "SECONDER",
     ),
     "questions": (questions._STEMS, questions._QUESTION),
+    "parts of a motion": (questions._PART_STEMS, verbose(questions._PART_NAME)),
     "negated verbs": (refusals._STEMS, refusals._NEGATED_VERB),
     "choices": (choices._STEMS, choices._CHOICE),
+    "declined offers": (refusals._STEMS, refusals._MEETING_DECLINES),
     "refusals": (refusals._STEMS, refusals._TURNED_DOWN),
     "questions in results": (results._QUESTION_STEMS, verbose(results._QUESTION)),
     "votes of a body": (results._STEMS, results._BODY_VOTED),
@@ -69,10 +71,6 @@ GUARDS = {
     "roll calls": (roll_calls._SIDE_STEMS, roll_calls._MARKED_SIDE),
     "offices": (voters.OFFICE_STEMS, regex.compile(voters.OFFICE)),
     "unanimous": (votes._UNANIMOUS_STEMS, votes._UNANIMOUS),
-    "exclusions": (exclusions._STEMS, exclusions._EXCLUSION),
-    "closed sessions": (exclusions._IN_PRIVATE_STEMS, exclusions._CLOSING),
-    "closed to the public": (exclusions._PUBLIC_STEMS, exclusions._CLOSED_TO_PUBLIC),
-    "the public leave": (exclusions._PUBLIC_STEMS, exclusions._PUBLIC_LEAVE),
     "closing": (closing_words._CLOSING_STEMS, closing_words._MEETING_ENDS),
     "closing verbs": (closing_words._CLOSING_STEMS, closing_words._ENDED),
     "seconders": (move_cues._SECONDER_STEMS, move_cues._CUE, "seconder_verb", "seconder_label"),

@@ -22,6 +22,7 @@ LATEST = -1
 _STEMS = (  # one of these is in every name for a question
     "amend", "motion", "propos", "recommend", "resolution", "substantive", "closure", "addendum", "gwelliant", "cynnig",
 )  # fmt: skip
+_PART_STEMS = ("para", "part", "point", "clause", "section", "recommend", "remainder", "separate")
 # The name of what a meeting votes on. Each group is a `QuestionKind`.
 _QUESTION = regex.compile(
     r"""
@@ -57,18 +58,25 @@ _PARAGRAPH = regex.compile(r"\b(?:in|at|under)\s+para(?:graph|\.)?\s+\(?(?P<labe
 _LABELS = r"\s+\(?\w{1,4}\)?(?:(?:,|\s+and|\s+to)\s+\(?\w{1,4}\)?)*"
 _PART_NAME = rf"""
     (?: (?:parts?|paragraphs?|points?|clauses?|sections?) {_LABELS}
-      | (?:first|second|third|fourth|last|final|remaining)\s+(?:part|paragraph)s? | remainder )"""
+      | recommendations? (?= \s \(? (?: \d | [a-z]\b | [ivx]+\b ) ) {_LABELS}
+      | (?:first|second|third|fourth|last|final|remaining)\s+(?:part|paragraph|recommendation)s? | remainder )"""
+_OF_THE_MOTION = r"\s+of\s+the\s+(?:\w+\s+)?(?:motion|amendment|recommendations?|proposal)\b"
+_SUBJECT = r"(?! each \b ) (?: (?! motion | amendment ) [^,.] ){1,120}?"  # of a separate vote: "the ban on jet skis"
 _PART = regex.compile(
     rf"""
-    \b(?: {_PART_NAME} \s+of\s+the\s+(?:\w+\s+)?(?:motion|amendment|recommendations?|proposal)\b
-        | (?! paragraph | point | section )                             # without "of the motion", it must be voted on
-          (?: (?<= \b (?: put | vote\s(?:was\s\w+\s)?on ) \s (?:the\s)? ) {_PART_NAME} (?= \sto\s | , | \.?$ | \swas\b )
-            | {_PART_NAME} (?= \s(?:was|were)\s(?:then\s)? (?: put | voted | carried | lost ) \b ) ) )
+    \b(?: {_PART_NAME} {_OF_THE_MOTION}
+        | (?<= \b (?: put | vote\s(?:was\s\w+\s)?on ) \s (?:the\s)? )   # without "of the motion", it must be voted on
+          {_PART_NAME} (?= \sto\s | , | \.?$ | \swas\b )
+        | (?<! \b (?: in | at | under | to | of ) \s (?:the\s)? )       # not "the motion in paragraph 7 was put"
+          {_PART_NAME} (?= \s(?:was|were)\s(?:then\s)? (?: put | voted | carried | lost ) \b )
+        | (?<= \b separate\svote\s(?:was\s\w+\s)?on\s ) {_SUBJECT} (?= , | \.?$ )
+        | ^ (?=the\s) {_SUBJECT} (?= \swas\s (?: put\sto\sa\sseparate\svote | voted\son\sseparately ) ) )
     (?:[^“”.]{{0,40}}“[^“”]+”)?                                         # the wording of the part, if it is quoted
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
 _STARTS_WITH_PART = regex.compile(_PART_NAME, regex.IGNORECASE | regex.VERBOSE)
+_SURELY_A_PART = regex.compile(rf"(?i)^(?:\w+\s+)?(?:part|clause)\b|^remainder|{_OF_THE_MOTION}")
 _ORDINALS = ("first", "second", "third", "fourth", "fifth", "sixth")
 _NUMBERED = regex.compile(  # "the second amendment"
     rf"""  \b (?i: (?P<word>{"|".join(_ORDINALS)}) \s+ (?:amendment|motion|proposal|nomination) ) \b
@@ -166,7 +174,7 @@ class QuestionReference:
 @lru_cache(maxsize=2048)
 def reference_in(text: str) -> QuestionReference:
     """Read which question a clause is about. The first one named counts: "the amendment to the motion"."""
-    if not contains_any(text.lower(), (*_STEMS, "para", "part", "clause", "remainder", "nomination", "vote to")):
+    if not contains_any(text.lower(), (*_STEMS, *_PART_STEMS, "nomination", "vote to")):
         return QuestionReference()
     paragraph, mover, purpose = (pattern.search(text) for pattern in (_PARAGRAPH, _MOVER, _PURPOSE))
     kind = _kind(text.partition(" and withdrew ")[2]) or _kind(text)
@@ -207,6 +215,11 @@ def part_in(text: str) -> str | None:
 def is_part(motion: str) -> bool:
     """Return whether the text of a motion starts with the name of a part, as that of a separate vote does."""
     return _STARTS_WITH_PART.match(motion) is not None
+
+
+def may_be_whole(part: str) -> bool:
+    """Return whether the name of a part may be that of all that was moved: "Recommendation 2", "parts 1 and 2"."""
+    return _SURELY_A_PART.search(part) is None
 
 
 def question_named(text: str) -> QuestionKind | None:

@@ -26,6 +26,7 @@ from agendaparse.grammar.debates.questions import (
     QuestionKind,
     QuestionReference,
     aim_of,
+    may_be_whole,
     part_in,
     question_named,
     reference_in,
@@ -521,7 +522,8 @@ def _is_result_without_vote(result: VoteResult, clause: str) -> bool:
     if not (_is_declared(clause) or _BECAME_SUBSTANTIVE.search(clause) or result.vote):
         return False
     names_question = result.reference.kind is not None and not clause.startswith("Proposal:")  # a planning field
-    if names_question or result.vote is not None:
+    names_part = result.reference.part is not None and not may_be_whole(result.reference.part)
+    if names_question or names_part or result.vote is not None:
         return True
     if len(clause.split()) <= MAX_SHORT_OUTCOME_WORDS:
         return _SAID_OF_SOMETHING_ELSE.match(clause) is None

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import groupby, pairwise
 
-from agendaparse.extractors.minutes.debate.events import Announced, Ballot, Division, Elected, Event, Resolved
-from agendaparse.grammar.debates.questions import QuestionReference
+from agendaparse.extractors.minutes.debate.events import Announced, Ballot, Division, Elected, Event, Moved, Resolved
+from agendaparse.grammar.debates.questions import QuestionReference, may_be_whole
 from agendaparse.grammar.names.attendees import surname
 
 
@@ -24,7 +24,19 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
             _note_what_follows(event, following)
         elif isinstance(event, Division) and isinstance(following, Ballot):
             _take_counts(event, following)
+    _drop_lone_parts(joined)
     return joined
+
+
+def _drop_lone_parts(events: Sequence[Event]) -> None:
+    """Take "Recommendation 2" for the whole motion, unless there is another vote before the next motion or decision."""
+    for _, run in groupby(events, lambda event: isinstance(event, Moved | Resolved)):
+        ballots = [event for event in run if isinstance(event, Ballot)]
+        if sum(ballot.result is not None and ballot.reference.kind != "amendment" for ballot in ballots) > 1:
+            continue
+        for ballot in ballots:
+            if ballot.reference.part is not None and may_be_whole(ballot.reference.part):
+                ballot.reference = replace(ballot.reference, part=None)
 
 
 def _as_one_vote(first: Event, second: Event) -> Event | None:

@@ -37,6 +37,7 @@ class Question:
         decision: The text of that resolution, or else of the one that is printed with or after its vote.
         has_vote_of_decision: Whether its only result is the vote on that decision.
         may_be_amendment: Whether it may be "the amendment" that was lost, which nobody is reported to have moved.
+        parts: Those of its parts that were voted on separately.
     """
 
     kind: MotionKind
@@ -68,6 +69,7 @@ class Question:
     decision: str = ""
     has_vote_of_decision: bool = False
     may_be_amendment: bool = False
+    parts: list[Question] = field(default_factory=list)
 
     @property
     def aim(self) -> Aim | None:

@@ -103,6 +103,8 @@ class Debate:
         motions = [question for question in self._questions if question.formal]
         for motion in motions:
             motion.text = motion.text or motion.statement
+            if motion.parts and (motion in self._pending or motion.resolved_at is not None):
+                _decide_by_parts(motion)
             if motion.tally.sides_in_doubt:
                 _assign_sides(motion)
             if motion.conflicts or self._counts_contradict(motion):
@@ -425,13 +427,22 @@ class Debate:
         for closure in filter(is_closure_motion, procedural):
             self._decide(closure, "carried")
 
+    def _part(self, name: str, ballot: Ballot) -> Question:
+        """Add a part that is voted on separately. Its motion stays pending, as it may still be put as a whole."""
+        part = Question("substantive", text=name, label=ballot.label)
+        if not self._pending or self._pending[-1].kind not in _MAIN or self._pending[-1].amended:
+            return self._push(part)
+        self._pending[-1].parts.append(part)
+        self._questions.append(part)
+        return part
+
     def _substantive(self, ballot: Ballot) -> Question:
         """Return the substantive motion, which replaces the original one on the stack."""
         main = next((question for question in reversed(self._pending) if question.kind in _MAIN), None)
         if main is not None and main.kind == "substantive":
             return main
         self._pending = [question for question in self._pending if question.kind == "procedural"]
-        substantive = Question("substantive", label=ballot.label)
+        substantive = Question("substantive", label=ballot.label, parts=main.parts if main else [])
         if main is None and (original := carried_in_summary(self._questions, ballot)) is not None:
             substantive.resolved_at = original.resolved_at
             original.outcome = original.resolved_at = None
@@ -493,7 +504,7 @@ class Debate:
         reference = ballot.reference
         last = self._last_put
         if reference.part is not None and (ballot.tally or ballot.outcome):
-            return self._push(Question("substantive", text=reference.part, label=ballot.label))
+            return self._part(reference.part, ballot)
         if self._introduces_question(ballot):
             return self._question_without_mover(ballot)
         question = next((candidate for candidate in self._candidates(ballot) if is_consistent(candidate, ballot)), None)
@@ -716,6 +727,14 @@ class Debate:
         if event.recalled:
             return same_pair and (is_under_debate or in_summary)
         return same_pair and is_under_debate and old.kind == new.kind and only_names(new, old)
+
+
+def _decide_by_parts(motion: Question) -> None:
+    """Give an outcome to a motion that was not put as a whole. It is carried only if all its parts were."""
+    if any(part.outcome != "carried" for part in motion.parts):
+        motion.outcome = motion.resolved_at = None
+    elif len(motion.parts) > 1:
+        motion.outcome = "carried"
 
 
 def _assign_sides(question: Question) -> None:

@@ -91,12 +91,13 @@ def carried_motions(
 ) -> Iterator[Decision]:
     """Yield a decision for each carried motion that no other decision records."""
     linked = {recorded.motion_index for recorded in found}
+    parts_of_carried = {part for whole in item.motions if whole.outcome == "carried" for part in whole.parts}
     first_in_block = {motion.first: index for index, motion in reversed(list(enumerate(motions)))}
     for index in deciding_motions(motions) or _replacing_amendment(motions, found):
         motion = motions[index]
         if index in linked or any(_may_record(recorded, motion) for recorded in near(found, motion.last)):
             continue
-        if _is_part_of_next_decision(motions, index, found):
+        if item.motions[index] in parts_of_carried or _is_part_of_next_decision(motions, index, found):
             continue
         after = index - first_in_block[motion.first]
         decision = None if _is_worded(motion) else _record_of(motion, item.body, after)
