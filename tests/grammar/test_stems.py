@@ -15,9 +15,11 @@ from agendaparse.grammar.applications import labels
 from agendaparse.grammar.attendance import labels as attendance_labels
 from agendaparse.grammar.debates import motion_lines, move_cues, questions, results, roll_calls, voters, votes
 from agendaparse.grammar.decisions import choices, cues, deferrals, kinds, main_verbs, refusals
-from agendaparse.grammar.meetings import closing_words
+from agendaparse.grammar.meetings import closing_words, closings
 from agendaparse.grammar.names import person
 from agendaparse.grammar.numbers import units
+from agendaparse.grammar.privacy import grounds
+from agendaparse.grammar.privacy import words as privacy_words
 from agendaparse.grammar.reports import appendices, headings
 from agendaparse.grammar.tables import payments, typed
 from agendaparse.pipeline.checks.statuses import in_text
@@ -71,6 +73,11 @@ GUARDS = {
     "roll calls": (roll_calls._SIDE_STEMS, roll_calls._MARKED_SIDE),
     "offices": (voters.OFFICE_STEMS, regex.compile(voters.OFFICE)),
     "unanimous": (votes._UNANIMOUS_STEMS, votes._UNANIMOUS),
+    "exclusions": (closings._STEMS, closings._EXCLUSION),
+    "closed sessions": ((*privacy_words._STEMS, *closings._GOING_STEMS), closings._CLOSING),
+    "closed to the public": (closings._PUBLIC_STEMS, closings._CLOSED_TO_PUBLIC),
+    "the public leave": (closings._PUBLIC_STEMS, closings._PUBLIC_LEAVE),
+    "grounds": (grounds._STEMS, grounds._GROUND),
     "closing": (closing_words._CLOSING_STEMS, closing_words._MEETING_ENDS),
     "closing verbs": (closing_words._CLOSING_STEMS, closing_words._ENDED),
     "seconders": (move_cues._SECONDER_STEMS, move_cues._CUE, "seconder_verb", "seconder_label"),
@@ -89,6 +96,8 @@ EXEMPT = {
     "grammar.decisions.cues._STEMS",  # these three are derived from `VERBS`
     "grammar.decisions.cues._LABEL_STEMS",
     "grammar.decisions.cues._MARKED_STEMS",
+    "grammar.meetings.closings._GOING_STEMS",  # these two are tried together, as "closed sessions"
+    "grammar.privacy.words._STEMS",
     "grammar.debates.move_cues._STEMS",  # tried in `debates/test_quick_tests.py`
 }
 STEMS_CONSTANT = regex.compile(r"^([A-Z_]*STEMS)\b", regex.MULTILINE)
