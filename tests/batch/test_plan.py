@@ -75,6 +75,8 @@ def test_the_parent_needs_little_memory_for_ten_thousand_packs(tmp_path):
         ("0.3.0", "0.2.0", False),
         ("0.2.0", "0.2.0+ocr", True),
         ("0.2.0+ocr", "0.2.0", False),
+        ("0.2.0+ocr", "0.2.0+ocr+pictures", True),
+        ("0.2.0+ocr+pictures", "0.2.0+ocr", False),
         (None, "0.2.0", False),
     ],
 )

@@ -112,6 +112,7 @@ def run_batch(
         from agendaparse.batch.jobs import DEFAULT_LIMITS, PROFILED, FileLimits, Setup
         from agendaparse.batch.progress import suitable
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
+        from agendaparse.readers.pictures.availability import models_folder
         from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
     _check_helpers(engine, progress)
     names = _as_names(sources)
@@ -126,6 +127,8 @@ def run_batch(
     store = open_store(out, create=True, **(storage or {}))
     uses_ocr = ocr or (ocr is None and ocr_missing() is None)
     stored_version = f"{PARSER_VERSION}+ocr" if uses_ocr else PARSER_VERSION
+    if ocr is not False and models_folder():
+        stored_version += "+pictures"
     if loaded:
         stored_version += f"{PROFILED}{loaded.digest}"
     limits = replace(DEFAULT_LIMITS, memory_mb=memory) if timeout is None else FileLimits(timeout, memory)

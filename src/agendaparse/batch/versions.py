@@ -2,22 +2,23 @@
 
 import re
 
+_ENGINES = ("ocr", "pictures")
 _NUMBERS = re.compile(r"\d+")
 
 
 def is_older(version: str | None, than: str) -> bool:
-    """Return whether a stored result is outdated: its version is lower, or it is equal and only `than` has OCR.
+    """Return whether a stored result is outdated: its version is lower, or it is equal and lacks an engine of `than`.
 
     Args:
         version: The stored version; None for files that never reached a parser.
-        than: The current version, with "+ocr" if it uses OCR.
+        than: The current version, with "+ocr" if it reads scans and "+pictures" if it reads pictures.
     """
     if version is None:
         return False
     before, after = version.split("+"), than.split("+")
     if version_numbers(before[0]) != version_numbers(after[0]):
         return version_numbers(before[0]) < version_numbers(after[0])
-    return has_ocr(than) and not has_ocr(version)
+    return any(engine in after and engine not in before for engine in _ENGINES)
 
 
 def has_ocr(version: str | None) -> bool:

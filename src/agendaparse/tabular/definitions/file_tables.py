@@ -75,7 +75,7 @@ FILES = define_table(
         (
             "version",
             TEXT,
-            "Parser version, followed by `+ocr`, `+profile-…` and `+corrected-…` if these were used.",
+            "Parser version, followed by `+ocr`, `+pictures`, `+profile-…` and `+corrected-…` if these were used.",
         ),
         ("recorded", TIMESTAMP, "When this row was made."),
         ("added", TIMESTAMP, "When it was added or, if it had failed before, first parsed successfully."),
