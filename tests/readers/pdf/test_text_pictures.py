@@ -95,10 +95,10 @@ def test_a_pasted_table_is_reported_without_ocr():
     assert (note.code, note.page, note.box) == ("picture-not-read", 1, (80, 140, 520, 240))
 
 
-@pytest.mark.parametrize(("mode", "is_looked_at"), [("3 Tr", True), ("0 Tr", False)])
-def test_hidden_text_on_a_pasted_table_does_not_keep_it_from_ocr(mode, is_looked_at):
+@pytest.mark.parametrize("mode", ["3 Tr", "0 Tr"], ids=["hidden", "visible"])
+def test_a_few_words_on_a_pasted_table_do_not_keep_it_from_ocr(mode):
     data = report_with(table_picture(), text("Repair the harbour wall", 124, 618, mode))
-    assert ("picture-not-read" in [note.code for note in read(data, ocr=False).notes]) == is_looked_at
+    assert "picture-not-read" in [note.code for note in read(data, ocr=False).notes]
 
 
 def test_a_pasted_table_with_figures_centred_beside_wrapped_labels_is_reported():

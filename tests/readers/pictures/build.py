@@ -3,6 +3,7 @@
 import io
 
 import pypdfium2
+from PIL import Image
 from reportlab.graphics.shapes import Circle, Drawing
 from reportlab.lib.colors import HexColor
 from reportlab.lib.utils import ImageReader
@@ -52,7 +53,7 @@ def size_of(picture):
     return picture.width * 72 / DPI, picture.height * 72 / DPI
 
 
-def report(picture, bottom=400, *, size=None, pages=1, has_text=True):
+def report(picture, bottom=400, *, size=None, pages=1, has_text=True, on_it=lambda canvas: None):
     file = io.BytesIO()
     canvas = Canvas(file, (595, 842))
     width, height = size or size_of(picture)
@@ -60,6 +61,16 @@ def report(picture, bottom=400, *, size=None, pages=1, has_text=True):
         if has_text:
             canvas.drawString(60, 700, "The committee is asked to note the position, which is set out below.")
         canvas.drawImage(ImageReader(picture), (595 - width) / 2, bottom, width, height)
+        on_it(canvas)
         canvas.showPage()
     canvas.save()
     return file.getvalue()
+
+
+def side_by_side(first, second, *, is_stacked=False):
+    corner = (0, first.height + 20) if is_stacked else (first.width + 20, 0)
+    size = max(first.width, corner[0] + second.width), max(first.height, corner[1] + second.height)
+    both = Image.new("RGB", size, "white")
+    both.paste(first)
+    both.paste(second, corner)
+    return both

@@ -4,7 +4,17 @@ import pytest
 from PIL import Image
 
 from agendaparse.readers.pictures.appearance import SCALE, content_of
-from tests.readers.pictures.build import GRID, ON_THE_RIGHT, RENTS, WHITE_ON_NAVY, drawn, prose, size_of, table
+from tests.readers.pictures.build import (
+    GRID,
+    ON_THE_RIGHT,
+    RENTS,
+    WHITE_ON_NAVY,
+    drawn,
+    prose,
+    side_by_side,
+    size_of,
+    table,
+)
 
 QUESTION = "Thinking of last summer, what did you make of the opening hours of the lido?"
 
@@ -48,6 +58,22 @@ def map_with_key(canvas):
         canvas.drawString(320, 120 - 16 * step, f"{step}.5 m")
 
 
+def upright_labels(canvas):
+    canvas.rotate(90)
+    for step in range(16):
+        canvas.drawRightString(76, -40 - 22 * step, "Quarley North")
+        canvas.rect(82, -40 - 22 * step, 60 - 3 * step, 6, fill=1)
+
+
+def lines_with_key(canvas):
+    canvas.setLineWidth(3)
+    canvas.lines([(30, 70, 200, 140), (200, 140, 420, 80)])
+    for step in range(8):
+        x, y = 20 + 220 * (step % 2), 48 - 14 * (step // 2)
+        canvas.line(x, y + 3, x + 16, y + 3)
+        canvas.drawString(x + 20, y, "Loans that are due later")
+
+
 def judged(picture):
     width, height = size_of(picture)
     return content_of(picture.convert("L").resize((round(SCALE * width), round(SCALE * height))))
@@ -76,11 +102,30 @@ def test_a_table(picture):
     assert judged(picture()) == "table"
 
 
+FUNDS = [["Fund", "2030/31", "2031/32"], *[["Harbour wall", "-1,204", "880"]] * 4]
+
+
+@pytest.mark.parametrize("style", [[], [GRID, *WHITE_ON_NAVY]])
+class TestAnAwkwardTable:
+    def test_in_large_type(self, style):
+        picture = table(FUNDS, *style)
+        assert judged(picture.resize((round(2.4 * picture.width), round(2.4 * picture.height)))) == "table"
+
+    @pytest.mark.parametrize("degrees", [90, 270])
+    def test_sideways(self, style, degrees):
+        assert judged(table(FUNDS, *style).rotate(degrees, expand=True)) == "sideways table"
+
+    @pytest.mark.parametrize("is_stacked", [False, True])
+    def test_beside_a_drawing(self, style, is_stacked):
+        both = side_by_side(drawn(180, 150, map_with_key), table(FUNDS, *style), is_stacked=is_stacked)
+        assert judged(both) == "table beside a drawing"
+
+
 def test_prose_is_text():
     assert judged(prose()) == "text"
 
 
-@pytest.mark.parametrize("draw", [columns, bars, markers, map_with_key])
+@pytest.mark.parametrize("draw", [columns, bars, markers, map_with_key, upright_labels, lines_with_key])
 def test_a_chart_or_map_is_neither(draw):
     assert judged(drawn(440, 150, draw)) is None
 

@@ -1,8 +1,11 @@
 """Which pictures are read, by which engine, and what is said of the others. No model is run."""
 
 import io
+import sys
 
 import pytest
+from PIL import Image
+from reportlab.lib.utils import ImageReader
 
 from agendaparse.document import Page
 from agendaparse.readers import read
@@ -13,11 +16,26 @@ from tests.readers.word.build import R, docx, p
 
 PAGE_OF_RENTS = [RENTS[0], *RENTS[1:] * 16]
 WITH_MARGINS = {"bottom": 100, "size": (440, 640), "has_text": False}
+FULL_WIDTH = {"bottom": 100, "size": (595, 640), "has_text": False}
 WHOLE_PAGE = {"bottom": 0, "size": (595, 842), "has_text": False}
 
 
 def codes(data, **options):
     return [note.code for note in read(data, **options).notes]
+
+
+def stamp(canvas):
+    canvas.drawString(280, 20, "Page 7")
+
+
+def second_layer(canvas):
+    canvas.drawImage(ImageReader(table()), 100, 400, 204, 58)
+
+
+def in_strips(canvas):
+    whole = table(PAGE_OF_RENTS, widths=(240, 100, 100)).resize((880, 1280))
+    for top in range(1240, -1, -40):
+        canvas.drawImage(ImageReader(whole.crop((0, top, 880, top + 40))), 77.5, 720 - top / 2, 440, 20)
 
 
 @pytest.fixture
@@ -61,13 +79,49 @@ def test_other_text_counts_only_if_it_is_wide_and_in_the_body(bottom, size, repo
         ({}, "eng", "models"),
         ({}, "eng+cym", "Tesseract on pictures"),
         (WITH_MARGINS, "eng", "models"),
+        (FULL_WIDTH, "eng", "models"),
+        (WITH_MARGINS | {"on_it": in_strips, "size": (440, 1)}, "eng", "models"),
+        (FULL_WIDTH | {"size": (595, 700), "bottom": 10, "on_it": stamp}, "eng", "models"),
         (WHOLE_PAGE, "eng", "Tesseract on scan"),
+        (WHOLE_PAGE | {"on_it": second_layer}, "eng", "Tesseract on scan"),
     ],
 )
 def test_the_engine(engines, monkeypatch, place, languages, engine):
     monkeypatch.setenv("AGENDAPARSE_OCR_LANGUAGES", languages)
     read(report(table(PAGE_OF_RENTS, widths=(240, 100, 100)) if place else table(), **place))
     assert engines == [engine]
+
+
+def test_a_sideways_table_is_reported_and_not_read():
+    picture = table(PAGE_OF_RENTS, widths=(240, 100, 100)).rotate(90, expand=True)
+    (note,) = read(report(picture, 200, size=(595, 440), has_text=False)).notes
+    assert (note.code, round(note.box.bottom)) == ("picture-not-read", 642)
+    assert note.message.endswith("it is a sideways table.")
+
+
+def test_a_table_with_a_label_on_it_is_reported():
+    data = report(table(), on_it=lambda canvas: canvas.drawString(250, 445, "Draft"))
+    assert codes(data, ocr=False) == ["picture-not-read"]
+
+
+def test_a_table_that_is_typed_on_a_picture_is_not_reported():
+    def typed(canvas):
+        for row in range(4):
+            for column in range(3):
+                canvas.drawString(200 + 70 * column, 450 - 15 * row, "1,204")
+
+    assert codes(report(Image.new("RGB", (340, 110), "lavender"), on_it=typed), ocr=False) == []
+
+
+@pytest.mark.needs("pictures")
+@pytest.mark.parametrize(("place", "code"), [({}, "picture-not-read"), (WHOLE_PAGE, "ocr-failed")])
+def test_an_opencv_that_cannot_be_loaded_is_named(engines, monkeypatch, tmp_path, place, code):
+    (tmp_path / "cv2.py").write_text("raise ImportError('libGL.so.1: cannot open shared object file')")
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.delitem(sys.modules, "cv2")
+    (note,) = read(report(table(), **place)).notes
+    assert note.code == code
+    assert "OpenCV cannot be loaded (libGL.so.1" in note.message
 
 
 @pytest.mark.needs("ocr")

@@ -32,6 +32,20 @@ def test_signs_lone_digits_and_a_white_header_are_read_exactly():
     assert (only_table(pack).from_picture, only_table(pack).colours, doubts(pack)) == (True, (), [])
 
 
+def test_large_type_is_read():
+    picture = table(RENTS, GRID, *WHITE_ON_NAVY)
+    assert cells(agendaparse.parse(report(picture, size=(490, 139)))) == RENTS
+
+
+def test_typed_text_on_a_picture_is_in_its_cell_once():
+    def typed(canvas):
+        canvas.setFont("Helvetica", 10)
+        canvas.drawString(353.5, 407, "-395")
+
+    picture = table([*RENTS[:2], ["Mill Lane", "7", ""]], GRID)
+    assert cells(agendaparse.parse(report(picture, on_it=typed))) == RENTS
+
+
 def test_white_gaps_part_coloured_headers():
     rows = [["Fund", "2030/31", "2031/32", "2032/33"], ["Roof", "1.5", "2.5", "3.5"], ["Hall", "4.5", "5.5", "6.5"]]
     gaps = ("INNERGRID", (0, 0), (-1, 0), 1.5, "white")

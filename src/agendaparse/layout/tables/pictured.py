@@ -19,7 +19,7 @@ def take_pictured_tables(page: Page, wording: Wording) -> list[Table]:
     """Return the tables in the pictures of a page, and remove their runs and shapes. Titles and notes stay."""
     tables: list[Table] = []
     for box in page.pictured_tables:
-        runs = [run for run in page.runs if run.from_picture and box.contains(run.box.mid_x, run.box.mid_y)]
+        runs = [run for run in page.runs if not run.hidden and box.contains(run.box.mid_x, run.box.mid_y)]
         shapes = [shape for shape in page.shapes if _is_inside(shape, box)]
         if found := _tables_in(Page(page.number, page.width, page.height, runs, shapes), wording):
             tables += [one.table for one in found]

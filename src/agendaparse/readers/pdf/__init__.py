@@ -30,7 +30,7 @@ from agendaparse.readers.pdf.rendering import count_pages
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import TextPicture, find_text_pictures
 from agendaparse.readers.pictures.availability import can_read_pictures
-from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
+from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing, opencv_fault
 from agendaparse.readers.scan.selection import (
     copier_faults,
     copier_notices,
@@ -99,6 +99,8 @@ def read_pdf(
 
         tags = _read_tags(structure, None if pages is None else set(numbers), notes)
         attach_alt_texts(read, tags)
+        notes += [picture.not_read(f"it is a {picture.content}") for picture in pictures if not picture.is_readable]
+        pictures = [picture for picture in pictures if picture.is_readable]
         notes += _read_text_pictures(document, read, pictures, counter, ocr=bool(ocr))
         with pdfium_lock():
             properties = read_properties(document.raw, structure)
@@ -168,6 +170,8 @@ def _read_scans(
     scans = [page for page in pages if needs_ocr(page, garbled=page.number in unusable, anew=anew)]
     if not scans or ocr_missing():
         return []
+    if fault := opencv_fault():
+        return [Notice("ocr-failed", f"PDF page {page.number} was not read: {fault}.", page.number) for page in scans]
     from agendaparse.readers.scan.runner import read_scans  # slow to import: it loads OpenCV
 
     return read_scans(document, scans, anew=anew, faulty=faulty, on_page=counter.count)
@@ -183,6 +187,8 @@ def _read_text_pictures(
     if not can_read_pictures():
         reason = f"it needs the extra `pictures` ({install_command('pictures')})"
         return [picture.not_read(reason) for picture in pictures]
+    if fault := opencv_fault():
+        return [picture.not_read(fault) for picture in pictures]
     from agendaparse.readers.pictures.runner import read_pictures  # slow to import: it loads OpenCV
 
     counter.count_all(pages, but={picture.page.number for picture in pictures})

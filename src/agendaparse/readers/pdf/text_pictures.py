@@ -9,13 +9,14 @@ from typing import TYPE_CHECKING, NamedTuple
 
 import pypdfium2
 
-from agendaparse.document import Box, Notice, Page
+from agendaparse.document import Box, Notice, Page, Run
 from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.rendering import render_region, scale_within
 from agendaparse.readers.pictures.appearance import (
     MAX_PIXELS,
     SCALE,
     Content,
+    background_level,
     content_of,
     may_be_table,
 )
@@ -26,7 +27,8 @@ if TYPE_CHECKING:
 
 MIN_TEXT_WIDTH = 0.4  # share of the page's shorter side; a narrower picture of text is an address or a slogan
 MARGIN = 0.18  # share of the page height at the top and at the bottom where letterheads are
-MIN_SCAN_SIDE = 0.92  # share of the page's width or height that a scan fills
+MIN_SCAN_SIDES = (0.85, 0.95)  # shares of the page's two sides that a scan fills; its paper may have another shape
+MAX_LABEL_WORDS = 20
 MIN_LETTERHEAD_PAGES = 3
 
 
@@ -36,6 +38,11 @@ class TextPicture(NamedTuple):
     page: Page
     box: Box
     content: Content
+
+    @property
+    def is_readable(self) -> bool:
+        """Whether OCR can read it: its text is level, and no chart would add its labels."""
+        return self.content in ("table", "text")
 
     def not_read(self, reason: str) -> Notice:
         """The notice that its words are not in the result."""
@@ -52,11 +59,30 @@ def find_text_pictures(document: pypdfium2.PdfDocument, pages: Sequence[Page]) -
     for page, pasted in candidates:
         if boxes := [box for box in pasted if in_margins[box] < MIN_LETTERHEAD_PAGES]:
             checkpoint()
-            for box, picture in _rendered(document, page.number, boxes):
-                content = content_of(picture)
-                if content == "table" or (content == "text" and _is_body_text(box, page)):
-                    found.append(TextPicture(page, box, content))
+            found += _with_text(page, _rendered(document, page.number, boxes))
     return found
+
+
+def _with_text(page: Page, rendered: Sequence[tuple[Box, Image]]) -> list[TextPicture]:
+    """Those pictures of a page that count. If it has no text and no table, it is read as a scan."""
+    contents = [(box, content_of(_without_text(picture, box, page))) for box, picture in rendered]
+    if page.is_textless and all(content in (None, "text") for _, content in contents):
+        return []
+    return [
+        TextPicture(page, box, content)
+        for box, content in contents
+        if content and (content != "text" or _is_body_text(box, page))
+    ]
+
+
+def _without_text(picture: Image, box: Box, page: Page) -> Image:
+    """Paint over the page's own text in the rendering of a box, so that only the picture is judged."""
+    scale = picture.width / box.width
+    for run in _runs_on(box, page):
+        x0, top, x1, bottom = (round((edge - start) * scale) for edge, start in zip(run.box, box[:2] * 2, strict=True))
+        area = max(x0, 0), max(top, 0), min(x1, picture.width), min(bottom, picture.height)
+        picture.paste(background_level(picture.crop(area)), area)
+    return picture
 
 
 def _rendered(document: pypdfium2.PdfDocument, number: int, boxes: Sequence[Box]) -> list[tuple[Box, Image]]:
@@ -72,22 +98,34 @@ def _rendered(document: pypdfium2.PdfDocument, number: int, boxes: Sequence[Box]
 
 
 def pasted_pictures(page: Page) -> Iterator[Box]:
-    """The parts of a page that a picture has to itself, if it could be a table and is not a scan of the page."""
-    if page.problem or not page.images or page.has_outlined_text:
+    """The parts of a page that a picture has, if it could be a table and is neither a scan nor a background."""
+    if page.problem or not page.images:
         return
-    for x0, top, x1, bottom in _joined_strips([image.box for image in page.images]):
-        box = Box(max(x0, 0), max(top, 0), min(x1, page.width), min(bottom, page.height))
-        if may_be_table(box.width, box.height) and not _is_scan(box, page) and not _is_under_text(box, page):
-            yield box
+    joined = _joined_strips([image.box for image in page.images])
+    boxes = [
+        Box(max(x0, 0), max(top, 0), min(x1, page.width), min(bottom, page.height)) for x0, top, x1, bottom in joined
+    ]
+    # A copier may put pictures of its text on a scan. The strips of one picture only seem to be lines of text.
+    is_in_strips = len(boxes) == 1 and not page.shapes
+    if any(_is_scan(box, page) for box in boxes) or (page.has_outlined_text and not is_in_strips):
+        return
+    yield from (box for box in boxes if may_be_table(box.width, box.height) and not _is_background(box, page))
 
 
-def _is_under_text(box: Box, page: Page) -> bool:
-    return any(box.contains(run.box.mid_x, run.box.mid_y) for run in page.shown_runs)
+def _runs_on(box: Box, page: Page) -> list[Run]:
+    return [run for run in page.shown_runs if box.contains(run.box.mid_x, run.box.mid_y)]
+
+
+def _is_background(box: Box, page: Page) -> bool:
+    """Whether a picture has a text layer, or more of the page's text on it than a stamp or a label."""
+    runs = _runs_on(box, page)
+    return any(run.hidden for run in runs) or sum(len(run.text.split()) for run in runs) > MAX_LABEL_WORDS
 
 
 def _is_scan(box: Box, page: Page) -> bool:
-    """Whether a picture fills a page that has no text of its own. A pasted one leaves margins on all sides."""
-    return page.is_textless and max(box.width / page.width, box.height / page.height) >= MIN_SCAN_SIDE
+    """Whether a picture fills a page that has no text of its own."""
+    shorter, longer = sorted((box.width / page.width, box.height / page.height))
+    return shorter >= MIN_SCAN_SIDES[0] and longer >= MIN_SCAN_SIDES[1] and page.is_textless
 
 
 def _is_in_margin(box: Box, page: Page) -> bool:
@@ -95,9 +133,9 @@ def _is_in_margin(box: Box, page: Page) -> bool:
 
 
 def _is_body_text(box: Box, page: Page) -> bool:
-    """Whether a picture of text is part of the page's text. One that is the whole page is read as a scan."""
+    """Whether a picture of text is part of the page's text."""
     is_wide = box.width >= MIN_TEXT_WIDTH * min(page.width, page.height)
-    return is_wide and not _is_in_margin(box, page) and not page.is_textless
+    return is_wide and not _is_in_margin(box, page) and not _runs_on(box, page)
 
 
 def _joined_strips(boxes: Sequence[Box]) -> list[Box]:

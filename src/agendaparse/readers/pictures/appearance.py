@@ -18,7 +18,7 @@ from agendaparse.utils.grouping import group_consecutive, join_consecutive
 if TYPE_CHECKING:
     from PIL.Image import Image
 
-Content = Literal["table", "text"]
+Content = Literal["table", "sideways table", "table beside a drawing", "text"]
 
 SCALE = 2.0  # pixels in a point, which the lengths in pixels assume
 MAX_PIXELS = 2_000_000
@@ -41,6 +41,11 @@ MAX_SPACE = 0.8  # between two words of a cell, in heights
 MIN_ROW_TEXT_PX = 50  # the length of the text in a usual row; the labels of an axis are shorter
 MIN_TABLE_HEIGHT_SHARE = 0.22  # that is in rows with columns; a chart has those only under its plot
 MIN_CELLS = 6
+MIN_GRID = (3, 12)  # the columns and cells of a table that is sideways or beside a drawing
+MIN_WORD_ASPECT = 3
+USUAL_TEXT_PX = 12
+MIN_WORD_SHARE = 0.3  # of level text
+MIN_LARGE_TEXT_PX = 26
 MIN_TABLE_ASPECT = 12.5  # its width, in heights of its text; the letters of a logo are larger
 MIN_TABLE_SHARE = 0.4  # of the text that is in columns; the rest may be a title, headings and notes
 MIN_TEXT_HEIGHT_SHARE = 0.35
@@ -54,12 +59,68 @@ MIN_BAR_FLAT_SHARE = 0.7  # of its pixels; blurred words have less
 
 
 def may_be_table(width: float, height: float) -> bool:
-    """Whether a picture of this size in points has room for a table."""
-    return width >= MIN_WIDTH_PT and height >= MIN_HEIGHT_PT
+    """Whether a picture of this size in points has room for a table, level or sideways."""
+    return max(width, height) >= MIN_WIDTH_PT and min(width, height) >= MIN_HEIGHT_PT
 
 
 def content_of(picture: Image) -> Content | None:
     """What a grey picture at `SCALE` shows: a table, other text, or neither."""
+    marks = _marks(picture)
+    if marks is None:
+        return None
+    if (level_share := _word_share(marks[0])) < MIN_WORD_SHARE:
+        turned = picture.rotate(90, expand=True)
+        segments, drawings = _marks(turned) or ([], [])
+        if _word_share(segments) > max(level_share, MIN_WORD_SHARE):
+            return "sideways table" if _is_grid(turned, segments, drawings) else None
+    content = _level_content(picture, *marks)
+    if content == "table" or _is_table_in_large_type(picture):
+        return "table"
+    if any(_is_grid(picture, *(_within(part, boxes) for boxes in marks)) for part in _parts(picture)):
+        return "table" if content else "table beside a drawing"
+    return content
+
+
+def _is_table_in_large_type(picture: Image) -> bool:
+    halved = picture.reduce(2)
+    segments, drawings = _marks(halved) or ([], [])
+    return _level_content(halved, segments, drawings) == "table" and _text_height(segments) >= MIN_LARGE_TEXT_PX / 2
+
+
+def _word_share(segments: Sequence[Box]) -> float:
+    """The share of the text that is in words. Sideways text falls apart into letters."""
+    return _length(filter(_is_word, segments)) / max(_length(segments), 1)
+
+
+def _is_word(segment: Box) -> bool:
+    return segment.width >= MIN_WORD_ASPECT * max(segment.height, USUAL_TEXT_PX)
+
+
+def _is_grid(picture: Image, segments: Sequence[Box], drawings: Sequence[Box]) -> bool:
+    """Whether marks are a table with more columns and cells than a key, or the labels of an axis."""
+    columns, cells = MIN_GRID
+    rows = _rows_in_columns(_rows(segments))
+    lengths = [len(row) for row in rows if len(row) >= columns and any(map(_is_word, row))]
+    is_large = len(lengths) >= MIN_TEXT_LINES and sum(lengths) >= cells
+    return is_large and _level_content(picture, segments, drawings) == "table"
+
+
+def _parts(picture: Image) -> Iterator[Box]:
+    """In each direction, the longest stretch that no blank divides, and what is on either side of it."""
+    paper = background_level(picture)
+    across, down = picture.point([255 * (abs(level - paper) >= MIN_CONTRAST) for level in range(256)]).getprojection()
+    for inked, edges in ((across, ("x0", "x1")), (down, ("top", "bottom"))):
+        longest = max(_stretches(inked, RULE_GAP_PX), key=lambda ends: ends[1] - ends[0], default=(0, 0))
+        for ends in pairwise((0, *longest, len(inked))):
+            yield Box(0, 0, *picture.size)._replace(**dict(zip(edges, ends, strict=True)))
+
+
+def _within(part: Box, boxes: Iterable[Box]) -> list[Box]:
+    return [box for box in boxes if part.contains(box.mid_x, box.mid_y)]
+
+
+def _marks(picture: Image) -> tuple[list[Box], list[Box]] | None:
+    """The segments of text and the drawings in a picture; None for a photograph."""
     strokes = _strokes(picture)
     if strokes is None:
         return None
@@ -70,6 +131,10 @@ def content_of(picture: Image) -> Content | None:
             segments.append(box)
         elif min(box.width, box.height) >= TEXT_HEIGHT_PX[0]:
             drawings.append(box)
+    return segments, drawings
+
+
+def _level_content(picture: Image, segments: Sequence[Box], drawings: Sequence[Box]) -> Content | None:
     if not segments or _area(drawings) > MAX_DRAWN_SHARE * _area(segments):
         return None
     rows = _rows(segments)
@@ -77,7 +142,7 @@ def content_of(picture: Image) -> Content | None:
     if length < MIN_ROW_TEXT_PX or _has_axis(rows) or _has_bars(picture, rows):
         return None
     extent = Box.around(segments)
-    text_height = _area(segments) / _length(segments)
+    text_height = _text_height(segments)
     if extent.width >= MIN_TABLE_ASPECT * text_height and _is_table(rows, extent):
         return "table"
     is_text = len(rows) >= MIN_TEXT_LINES and length >= MIN_TEXT_ASPECT * text_height
@@ -89,6 +154,10 @@ def _is_table(rows: Sequence[Sequence[Box]], extent: Box) -> bool:
     cells = list(chain.from_iterable(in_columns))
     is_most = _area(cells) >= MIN_TABLE_SHARE * _area(chain.from_iterable(rows))
     return len(cells) >= MIN_CELLS and is_most and _height(in_columns) >= MIN_TABLE_HEIGHT_SHARE * extent.height
+
+
+def _text_height(segments: Sequence[Box]) -> float:
+    return _area(segments) / max(_length(segments), 1)
 
 
 def _length(boxes: Iterable[Box]) -> float:
@@ -183,12 +252,17 @@ def _has_axis(rows: Sequence[Sequence[Box]]) -> bool:
 
 def _has_bars(picture: Image, rows: Sequence[Sequence[Box]]) -> bool:
     """Whether most rows are beside fills that start at one axis and differ in length, as in a horizontal bar chart."""
-    histogram = picture.histogram()
-    background = histogram.index(max(histogram))
+    background = background_level(picture)
     middles = (int(Box.around(row).mid_y) for row in rows)
     bars = {bar for y in middles for bar in _fills(picture.crop((0, y, picture.width, y + 1)), background)}
     lengths = Counter(start for start, _ in bars)
     return max(lengths.values(), default=0) >= max(MIN_BARS, len(rows) / 2)
+
+
+def background_level(picture: Image) -> int:
+    """The commonest grey."""
+    histogram = picture.histogram()
+    return histogram.index(max(histogram))
 
 
 def _fills(row: Image, background: int) -> Iterator[tuple[int, int]]:

@@ -103,9 +103,12 @@ def _finish(picture: TextPicture, future: _Reading) -> Iterator[Notice]:
 
 def _paste(picture: Page, page: Page, left: float, top: float) -> None:
     """Add what was read in a picture to a page, with the picture's top left corner at the given point."""
+    own = list(page.shown_runs)
     for run in picture.runs:
-        baseline = run.baseline + (left if run.rotation in (90, 270) else top)
-        page.runs.append(replace(run, box=_moved(run.box, left, top), baseline=baseline, from_picture=True))
+        box = _moved(run.box, left, top)
+        if not any(box.overlap(other.box) and run.text.strip() in other.text for other in own):  # a stamp on it
+            baseline = run.baseline + (left if run.rotation in (90, 270) else top)
+            page.runs.append(replace(run, box=box, baseline=baseline, from_picture=True))
     for shape in picture.shapes:
         points = tuple((x + left, y + top) for x, y in shape.points)
         page.shapes.append(replace(shape, box=_moved(shape.box, left, top), points=points))

@@ -1,6 +1,7 @@
 """Check whether OCR is installed."""
 
 import os
+from importlib import import_module
 from importlib.util import find_spec
 
 from agendaparse.utils.extras import install_command
@@ -17,6 +18,15 @@ def ocr_missing() -> str | None:
     missing = [] if TESSERACT.find() else ["the command `tesseract`"]
     missing += [f"the module `{name}`" for name in ("numpy", "cv2") if not is_installed(name)]
     return " and ".join(missing) or None
+
+
+def opencv_fault() -> str | None:
+    """Load OpenCV, and say why if that fails. Its build for desktops needs libGL, and overwrites the headless one."""
+    try:
+        import_module("cv2")
+    except ImportError as error:
+        return f"OpenCV cannot be loaded ({error}). Uninstall opencv-python, and reinstall opencv-python-headless"
+    return None
 
 
 def ocr_languages() -> str:

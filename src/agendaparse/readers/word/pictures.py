@@ -66,4 +66,4 @@ def _may_show_table(package: Package, name: str, width: float, height: float) ->
         reraise_interruption(error)
         return False
     on_paper = Image.alpha_composite(Image.new("RGBA", size, "white"), printed)
-    return content_of(on_paper.convert("L")) == "table"
+    return content_of(on_paper.convert("L")) not in (None, "text")
