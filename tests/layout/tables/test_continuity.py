@@ -30,9 +30,12 @@ def in_one_grid(sheet, widths=WIDTHS[:3]):
         ("*Markets|Old £000|New £000", "Markets|Old £000|New £000"),
         ("Markets|Old £000|New £000", "Markets|Old £000|New £000"),
         ("*Reserve|Opening £m|Closing £m", "Reserve|Opening £m|Closing £m"),
+        ("Reserve|Opening £m|Closing £m", "Reserve|Opening £m|Closing £m"),
         ("*Reserve|Opening|Closing\n*|£m|£m", "Reserve|Opening £m|Closing £m"),
         ("*Fund|2030/31|2031/32", "Fund|2030/31|2031/32"),
         ("*Moorings (continued)|Old £000|New £000", None),
+        ("*Moorings|Old £'000|New (£000)", None),
+        ("Bond|Up to £2m|Up to £3m", None),
         ("Tolls|On request|On request", None),
         ("*Tolls|By law|By law", None),
         ("Tolls|Not set|Varies", None),
@@ -41,6 +44,20 @@ def in_one_grid(sheet, widths=WIDTHS[:3]):
 )
 def test_another_header_starts_another_table(read, top, header):
     assert [table[0] for table in read(FIRST, f"{top}\n{ROWS}")] == [HEADER, *filter(None, [header])]
+
+
+@pytest.mark.parametrize(("lines", "tagged"), [("none", True), ("borders", False)], ids=["tags", "grids"])
+@pytest.mark.parametrize(
+    ("top", "count"),
+    [("", 1), ("*Income|£000|£000\n", 1), ("*Market|Resident|Visitor\n", 2), ("Reserve|Opening £m|Closing £m\n", 2)],
+)
+def test_rows_after_a_blank_row_continue_a_sheet_unless_they_have_a_header(lines, tagged, top, count):
+    assert len(tables_of(parse_sheet(f"{FIRST}\n\n{top}{ROWS}", WIDTHS[:3], lines, tagged=tagged))) == count
+
+
+@pytest.mark.parametrize("top", ["", f"*{HEADER}\n", f"{HEADER}\n", "*Moorings|Old £'000|New (£000)\n"])
+def test_a_table_continues_over_a_page_with_or_without_its_header(top):
+    assert on_two_pages(FIRST, top + ROWS) == [f"{FIRST[1:]}\n{ROWS}".split("\n")]
 
 
 def test_plain_names_in_bold_are_a_header_at_the_top_of_a_page():
@@ -78,6 +95,7 @@ def test_a_bold_total_after_a_blank_row_is_no_header_of_numbers(title):
         ("*Item|Old|New", "Item|Old|New", []),
         ("*Item|Old|New", "*Item (cont.)|Old|New", []),
         ("*Item|Old|New\n*|£000|£000", "*Item|Old|New\n*|£000|£000", []),
+        ("*Item|10|20", "Dues|1.0|2.0", ["Dues|1.0|2.0"]),
         ("*|Old|New", "*Markets|Old|New", ["Markets||"]),
         ("*Item|Old|New\n*|£000|£000", "|£000|£000", ["|£000|£000"]),
     ],

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from agendaparse.document import Cell
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.numbers.units import names_unit
+from agendaparse.layout.tables.continuity import squeezed
 
 
 def without_repeated_headers(
@@ -15,20 +16,24 @@ def without_repeated_headers(
     A repeat with a first text of its own is the heading of a group, and keeps that text. A row of units is left out
     only below a repeat, because elsewhere it may change the scale back.
     """
-    subjects = {names: _label(row) for row in header if _can_head(names := _names(row))}
+    subjects = {_key(names): _label(row) for row in header if _can_head(names := _names(row))}
     follows_repeat = False
     for row in body:
         names = _names(row) if subjects else ()
-        is_units = names in subjects and all(map(names_unit, names))
-        follows_repeat = names in subjects and (follows_repeat or not is_units)
+        key = _key(names)
+        follows_repeat = key in subjects and (follows_repeat or not all(map(names_unit, names)))
         if not follows_repeat:
             yield row
-        elif not _is_same_subject(_label(row), subjects[names]):
+        elif not _is_same_subject(_label(row), subjects[key]):
             yield [cell for cell in row if cell.column == 0]
 
 
 def _names(row: Sequence[Cell]) -> tuple[str, ...]:
     return tuple([cell.text for cell in row if cell.column and cell.text])
+
+
+def _key(names: Sequence[str]) -> tuple[str, ...]:
+    return tuple(map(squeezed, names))
 
 
 def _label(row: Sequence[Cell]) -> str:

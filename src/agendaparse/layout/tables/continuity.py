@@ -1,18 +1,31 @@
-"""Whether rows belong under the header above them. Whatever joins two tables or splits one asks here."""
+"""Whether rows belong under the header above them.
+
+`header_fits` decides for any two tables. Tags and grids are joined before they have columns, and only if they plainly
+lack a header (`lacks_header`). If one had a header after all, `is_new_header` finds it in the finished table.
+"""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import takewhile
+from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
-from agendaparse.layout.tables.columns import is_figure, is_numeric, is_whole_amount
+from agendaparse.layout.tables.columns import is_amount, is_figure, is_numeric, is_whole_amount
 from agendaparse.layout.tables.header_rows import MIN_HEADERS, count_header_rows, count_repeated_rows
 from agendaparse.layout.wording import Wording
 
 _YEAR_OR_UNIT = re.compile(r"\b20\d\d|[£%](?! ?[1-9])")
+_SPACING = re.compile(r"[\s'‘’()]+")
 
 Row = Sequence[Cell]
 """The cells of a row that have text."""
+
+
+class Text(NamedTuple):
+    """The text of a cell whose column is not known yet."""
+
+    text: str
+    bold: bool
 
 
 def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: bool) -> bool:
@@ -42,13 +55,34 @@ def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: b
     return not has_header and (is_only_header or not _has_other_scale(top, header, wording))
 
 
+def lacks_header(first: Sequence[Text], rest: Iterable[Text], above: Iterable[Text], *, in_one_sheet: bool) -> bool:
+    """Whether a part of a table needs the header of the part above it, judged without their columns.
+
+    Args:
+        first: Its first row of several texts.
+        rest: Its other texts.
+        above: The texts of the part above; of a grid, only its first row.
+        in_one_sheet: Whether tags show that only blank rows part them. Otherwise plain words may be a header too.
+    """
+    if any(is_amount(cell.text) for cell in first):
+        return True
+    if is_bold_text(first):
+        return in_one_sheet and is_bold_text(above)  # the rest of a tall header
+    return in_one_sheet or (all(cell.bold for cell in above) and not any(is_amount(cell.text) for cell in rest))
+
+
+def is_bold_text(texts: Iterable[Text]) -> bool:
+    """Whether texts are bold and have no amounts."""
+    return all(cell.bold and not is_amount(cell.text) for cell in texts)
+
+
 def is_new_header(
     rows: Sequence[Row], figures: Row, header: Sequence[Row], wording: Wording, *, starts_page: bool = False
 ) -> bool:
     """Whether the rows above some figures are another header than the table's own, and not data or a repeat of it.
 
-    Such a header shares names with the table's, or stands out. In the middle of a page, a row that stands out may be
-    a record in bold, so it must also name a year or a unit.
+    Such a header shares names with the table's, gives their figures another scale, or stands out. In the middle of a
+    page, a row that stands out may be a record in bold, so it must also name a year or a unit.
     """
     naming = {n: names for n, row in enumerate(rows) if _are_above_most(names := _names(row, wording), figures)}
     if not naming:
@@ -57,11 +91,12 @@ def is_new_header(
     may_stand_out = starts_page or any(_YEAR_OR_UNIT.search(cell.text) for row in rows for cell in row if cell.column)
     candidates = (_above_numbers(names, figures) for names in naming.values())
     # "On request" may be above every figure, but headers differ.
-    distinct = (names for names in candidates if len({cell.text for cell in names}) >= min(2, len(_numbers(figures))))
+    distinct = [names for names in candidates if len({cell.text for cell in names}) >= min(2, len(_numbers(figures)))]
+    if distinct and _has_other_scale(rows, header, wording):
+        return True
     if not any(_are_known(row, known) or (may_stand_out and _stand_out(row, figures, known)) for row in distinct):
         return False
-    is_repeat = all(any(_repeats(row, other) for other in header) for row in rows[: max(naming) + 1] if row)
-    return not is_repeat or _has_other_scale(rows, header, wording)
+    return not all(any(_repeats(row, other) for other in header) for row in rows[: max(naming) + 1] if row)
 
 
 def is_bold_header(row: Row) -> bool:
@@ -84,6 +119,11 @@ def has_figure(row: Row) -> bool:
 def filled(row: Sequence[Cell]) -> Row:
     """The cells of a row that have text."""
     return [cell for cell in row if cell.text]
+
+
+def squeezed(name: str) -> str:
+    """A header without spaces, apostrophes, brackets or capitals, which may differ when it is typed again."""
+    return _SPACING.sub("", name).casefold()
 
 
 def _starts_with_title_and_header(table: Table) -> bool:
@@ -142,8 +182,8 @@ def _stand_out(names: Row, figures: Row, known: Sequence[Cell]) -> bool:
 
 def _repeats(row: Row, header: Row) -> bool:
     """Whether a row repeats one of a header, perhaps with "continued" or with a group's name in an empty corner."""
-    label, *names = _squeezed(row)
-    subject, *known = _squeezed(header)
+    label, *names = _label_and_names(row)
+    subject, *known = _label_and_names(header)
     if len(names) != len(known) or not (subject or known):
         return False
     # A narrow cell may cut a name short on one page.
@@ -151,9 +191,9 @@ def _repeats(row: Row, header: Row) -> bool:
     return are_alike and (label.startswith(subject) or not label)
 
 
-def _squeezed(row: Row) -> list[str]:
-    """The label of a row, which may be empty, and its other texts, without spaces or capitals."""
-    texts = ["".join(cell.text.split()).casefold() for cell in row]
+def _label_and_names(row: Row) -> list[str]:
+    """The label of a row, which may be empty, and its other texts."""
+    texts = [squeezed(cell.text) for cell in row]
     return texts if row and row[0].column == 0 else ["", *texts]
 
 

@@ -6,7 +6,7 @@ from itertools import groupby, pairwise
 
 from agendaparse.document import Box, Table
 from agendaparse.layout.tables.columns import is_amount
-from agendaparse.layout.tables.continuity import Row, filled, has_figure, is_bold_header, is_new_header
+from agendaparse.layout.tables.continuity import Row, filled, has_figure, is_bold_header, is_new_header, squeezed
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS, MIN_HEADERS
 from agendaparse.layout.wording import Wording
@@ -83,7 +83,7 @@ def _heads_amounts(header: Row, below: Row) -> bool:
 
 def _names(header: Row) -> dict[int, str]:
     """The headers after the first column, where a repeated header may have the name of a group."""
-    return {cell.column: cell.text for cell in header if cell.column}
+    return {cell.column: squeezed(cell.text) for cell in header if cell.column}
 
 
 def _part(table: Table, start: int, end: int) -> Table:

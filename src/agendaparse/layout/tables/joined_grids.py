@@ -1,12 +1,13 @@
 """Join the grids of one table whose borders are interrupted by blank rows or by spacer columns, as in a spreadsheet."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.columns import is_amount, runs_by_line, vertical_edges
+from agendaparse.layout.tables.continuity import Text, lacks_header
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid, could_be_table, distinct_positions
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT, MAX_SPACER_WIDTH
@@ -73,10 +74,9 @@ def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], pa
         return False
     if _has_amount(header) and not _opens_later_page(above, runs, page):
         return False
-    if not _has_amount(first):  # a header, unless the table has only words and this row is plainer than its header
-        has_amounts = any(map(_has_amount, _lines_in(below.box, runs)))
-        if has_amounts or _is_bold(first) or not _is_bold(header):
-            return False
+    inside = (run for line in _lines_in(below.box, runs) for run in line)
+    if not lacks_header(_texts(first), _texts(inside), _texts(header), in_one_sheet=False):
+        return False
     return all(map(_could_be_row, _lines_in(_space_between(above, below), runs)))
 
 
@@ -120,6 +120,10 @@ def _first_row(grid: RuledGrid, runs: Sequence[Run]) -> list[Run]:
         if len({grid.region_at(run.box.mid_x, run.box.mid_y) for run in line}) > 1:
             return line
     return []
+
+
+def _texts(runs: Iterable[Run]) -> list[Text]:
+    return [Text(run.text, run.style.bold) for run in runs]
 
 
 def _has_amount(line: Sequence[Run]) -> bool:
