@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from agendaparse import AgendaParseError, parse
+from agendaparse.readers.pictures.availability import can_read_pictures
 from agendaparse.readers.scan.availability import ocr_missing
 from tools.accuracy import facts, fields
 from tools.accuracy.figures import Fact, paper_f1
@@ -62,6 +63,8 @@ def skip_without_ocr(*papers: Paper) -> None:
     """Skip the running test if one of its papers cannot be read here."""
     if (missing := ocr_missing()) and any(map(needs_ocr, papers)):
         pytest.skip(f"a paper is a scan, and {missing} is not installed")
+    if not can_read_pictures() and any("_needs_ocr" in paper.gold for paper in papers):
+        pytest.skip('needs pip install ".[pictures]"')
 
 
 def _kind_and_date(paper: Paper, found: dict[str, Any]) -> Evaluation:

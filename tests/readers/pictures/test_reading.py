@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 import agendaparse
+from agendaparse.runtime.deadline import current_deadline
 from tests.readers.pictures.build import GRID, ON_THE_RIGHT, RAG, RENTS, WHITE_ON_NAVY, disc, report, table
 
 pytestmark = pytest.mark.needs("pictures")
@@ -78,6 +79,22 @@ def test_a_cell_with_ink_and_no_text_is_reported_with_its_place(monkeypatch):
     x0, top, x1, bottom = doubt.where[0].bbox
     assert x0 < 306 < x1
     assert top < 431 < bottom
+
+
+def test_reading_stops_at_the_next_line_when_time_is_up(monkeypatch):
+    from agendaparse.readers.pictures.ppocr import Models
+
+    read_line, lines = Models.read_line, []
+
+    def last_in_time(models, pixels):
+        lines.append(read_line(models, pixels))
+        current_deadline().expire()
+        return lines[-1]
+
+    monkeypatch.setattr(Models, "read_line", last_in_time)
+    with pytest.raises(agendaparse.ParseTimeoutError):
+        agendaparse.parse(report(table(RENTS)), timeout=600)
+    assert len(lines) == 1
 
 
 def test_threads_share_the_models():

@@ -19,6 +19,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.pictures.availability import DETECTOR, RECOGNISER
 from agendaparse.readers.scan.components import Components, Rect
 from agendaparse.readers.scan.engine import Pixels
+from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_pairs
 
 MID_GREY = 127.5  # the models expect levels from -1 to 1
@@ -110,6 +111,7 @@ def _network(model: bytes) -> cv2.dnn.Net:
 
 
 def _run(network: cv2.dnn.Net, pixels: MatLike) -> NDArray[np.float32]:
+    checkpoint()
     with _LOCK:
         network.setInput(cv2.dnn.blobFromImage(pixels, 1 / MID_GREY, mean=(MID_GREY,) * 3))
         return np.array(network.forward()[0], np.float32)
