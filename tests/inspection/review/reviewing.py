@@ -130,10 +130,15 @@ class Reviewer:
         ActionChains(self.browser).send_keys(text).perform()
 
     def double_click(self, element):
-        from selenium.webdriver import ActionChains
-
-        self.browser.execute_script("arguments[0].scrollIntoView({ block: 'center' })", element)
-        ActionChains(self.browser, duration=0).double_click(element).perform()
+        """The clicks are numbered here. The driver goes by the clock, and gives two single ones on a busy machine."""
+        script = """arguments[0].scrollIntoView({ block: "center" });
+            const { x, y, width, height } = arguments[0].getBoundingClientRect();
+            return { x: x + width / 2, y: y + height / 2 };"""
+        middle = self.browser.execute_script(script, element)
+        for count in (1, 2):
+            for kind in ("mousePressed", "mouseReleased"):
+                event = {"type": kind, "button": "left", "clickCount": count, **middle}
+                self.browser.execute_cdp_cmd("Input.dispatchMouseEvent", event)
 
     @property
     def changes(self):
