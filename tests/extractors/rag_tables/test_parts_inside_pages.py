@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse import parse
+from tests.extractors.rag_tables.builders import read_one, table
 from tests.pipeline.printing import typeset
 
 WIDTHS = [(50, 200, 100, 100), (70, 160, 90, 130), (50, 200, 100, 100)]  # so that layout does not join the parts
@@ -33,3 +34,14 @@ def test_the_rows_above_a_repeated_header_are_kept():
 @pytest.mark.parametrize("row", ["Colours\tRed\tAmber\tGreen", "Quays\t\t\t"])
 def test_a_key_or_a_title_above_a_repeated_header_is_no_row(row):
     assert [ref for rows in rows_of(f"{FIRST}\n\n{row}\n{LAST}") for ref in rows] == ["H1", "H2", "H4", "H5"]
+
+
+def test_a_part_without_a_header_continues_after_a_column_of_two_fields():
+    first = table(
+        ["Ref", "Action", "Lead and Target Date", "Status"],
+        ["H1", "Dredge", "Clerk|June 2030", "Green"],
+        ["H2", "Paint the railings", "Warden|July 2030", "Amber"],
+    )
+    later = table(["H3", "Mend the wall", "Warden|May 2031", "Red"], header=False)
+    found = read_one(first, later)
+    assert [(row.ref, row.status) for row in found.rows] == [("H1", "green"), ("H2", "amber"), ("H3", "red")]

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Item, Table
+from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status, with_insets_last
 from agendaparse.extractors.rag_tables.legend import Key, key_strip
 from agendaparse.extractors.rag_tables.objections import Objection, is_one_scale
@@ -280,12 +281,18 @@ def _with_tables_split(items: Sequence[Item]) -> Iterator[tuple[int, Item]]:
 def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:
     """Collect later parts for a RAG table, and for a header with a status column whose rows may all follow."""
     if structure is not None:
-        return TableParts(table, find_header(table), structure.main_rating.index, key)
+        header = find_header(table)
+        return TableParts(table, header, _printed_column(structure.main_rating, header.columns), key)
     headers = (cell for row in table.rows[:3] if len(row) > 1 and names_columns(row) for cell in row)
     status = next((cell.column for cell in headers if column_role(cell.text) == "status"), None)
     if status is None and has_stated_status(table):
         status = table.width
     return TableParts(table, find_header(table), status, key) if status is not None else None
+
+
+def _printed_column(column: RagColumn, headers: Sequence[str]) -> int:
+    """Where a column is printed. Its index is higher if one before it was split, such as "Owner and Date"."""
+    return headers.index(column.header) if headers.count(column.header) == 1 else column.index
 
 
 def _continue(candidate: _TableGroup, new: _TableGroup, between: Sequence[Block], key: Key) -> bool:
