@@ -45,22 +45,22 @@ help: ## list these targets
 ##@ Check a change
 
 # mypy uses one core, so the tests run beside it. With BASE, the changes are those since that commit.
-precommit: $(VENV)/installed-check ## check, and the tests of privacy, house styles and the changed files
+precommit: $(VENV)/installed-check ## check and test-nearest; run it before a commit
 	$(MAKE) --no-print-directory --jobs=2 check test-nearest
 
 check: lint types imports ## lint, types and the direction of imports
 
-lint: $(VENV)/installed-check
+lint: $(VENV)/installed-check ## run ruff
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 
-types: $(VENV)/installed-check
+types: $(VENV)/installed-check ## run mypy
 	$(BIN)/mypy
 
-imports: $(VENV)/installed-check
+imports: $(VENV)/installed-check ## test the direction of imports
 	$(BIN)/pytest --quiet -p no:hypothesispytest tests/project/test_architecture.py
 
-test-nearest: $(VENV)/installed-check
+test-nearest: $(VENV)/installed-check ## the quick tests of privacy, house styles and the changed files
 	@files=$$($(BIN)/python -m tools.nearest_tests $(BASE)) \
 		&& $(PYTEST) --quiet -p no:hypothesispytest --all-cases $$files $(ARGS)
 

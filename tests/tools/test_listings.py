@@ -8,14 +8,12 @@ import pytest
 
 from tools.folders import ROOT
 
-OTHER_NAMES = {"tests"}  # of `test`
-
 
 @pytest.mark.skipif(not shutil.which("make") or not shutil.which("awk"), reason="needs make and awk")
 def test_help_lists_every_target():
     declared = re.findall(r"^\.PHONY: (.*)", (ROOT / "Makefile").read_text("utf8"), re.MULTILINE)
     printed = subprocess.run(["make", "help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    assert set(re.findall(r"^  (\S+) +\w", printed, re.MULTILINE)) == set(" ".join(declared).split()) - OTHER_NAMES
+    assert set(re.findall(r"^  (\S+) +\w", printed, re.MULTILINE)) == set(" ".join(declared).split())
 
 
 def test_the_readme_links_to_every_tool():
