@@ -6,6 +6,7 @@ from typing import Literal, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import read_decision
+from agendaparse.grammar.debates.outcome_words import PLAIN_OUTCOME
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
@@ -68,7 +69,7 @@ _PART = regex.compile(
         | (?<= \b (?: put | vote\s(?:was\s\w+\s)?on ) \s (?:the\s)? )   # without "of the motion", it must be voted on
           {_PART_NAME} (?= \sto\s | , | \.?$ | \swas\b )
         | (?<! \b (?: in | at | under | to | of ) \s (?:the\s)? )       # not "the motion in paragraph 7 was put"
-          {_PART_NAME} (?= \s(?:was|were)\s(?:then\s)? (?: put | voted | carried | lost ) \b )
+          {_PART_NAME} (?= \s(?:was|were)\s(?:then\s)? (?: put | voted | {PLAIN_OUTCOME} ) \b )
         | (?<= \b separate\svote\s(?:was\s\w+\s)?on\s ) {_SUBJECT} (?= , | \.?$ )
         | ^ (?=the\s) {_SUBJECT} (?= \swas\s (?: put\sto\sa\sseparate\svote | voted\son\sseparately ) ) )
     (?:[^“”.]{{0,40}}“[^“”]+”)?                                         # the wording of the part, if it is quoted

@@ -3,19 +3,20 @@
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import CAPITALISED_MONTH
 
 MIN_SHORT_YEAR = 15  # without its century, a pair outside these is more often a date, a score or a range of numbers
 MAX_SHORT_YEAR = 45
 
 _YEAR = regex.compile(
-    r"""(?x) (?=\d) (?<! [\d£] | \d[.,/] | (?<![\d/])\d\d?- )
-    (?: (?P<start> (?:19|20)\d\d ) (?: \ ?[/‐‑–-]\ ? | \ to\ (?=\d{4}) )
+    rf"""(?x) (?=\d) (?<! [\d£] | \d[.,/] | (?<![\d/])\d\d?- )
+    (?: (?P<start> (?:19|20)\d\d ) (?: \ ?[/‐‑–-]\ ? | \ to\ (?=\d{{4}}) )
         (?P<end> (?:19|20)\d\d | \d (?: \d | \ \d(?![\d.,]) )? )         # a narrow column breaks it: "2026/2 7"
       | (?<! (?i: \b(?: age[ds]? | pages? | para\w* | items? | nos?\.? | minutes? | weeks? | grades? | scp
                        | under | applications? | refs?\.? ) )\  )
         (?P<start> \d\d ) [/‐‑–-] (?P<end> \d\d )                       # "26/27", but not "aged 16-17"
         (?! \ ?(?i: % | (?: years? | yrs? | hours? | days? | weeks? | months? | \w+\ (?:road|street) )\b ) )
-        (?! \ (?: Jan | Feb | Mar(?:ch)?\b | Apr | May | Ju[nl] | Aug | Sep | Oct | Nov | Dec(?:ember)?\b ) )
+        (?! \ {CAPITALISED_MONTH} )                                     # "16-17 June"
     )
     (?! \d | [.,]\d | [/-] (?! (?:20)?\d\d[/-]\d\d ) \d )               # not a part of a date or a reference
     """
