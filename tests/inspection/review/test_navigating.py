@@ -71,7 +71,7 @@ def test_headings_counts_bars_and_the_title_follow_an_edit(user):
     user.press(f"{AYES}.people[0]", "Delete")
     assert "5 for" in user.heading(f"{MOTION}.vote").text
     assert [part.text for part in user.heading(AYES).find_elements("css selector", ".more")] == ["5", "Yew"]
-    user.press(f"{AYES}.people[1]", "Undo")
+    user.press(f"{AYES}.people[1]", "Delete")
     assert user.heading(f"{AYES}.people").text.split() == ["People", "0"]
 
     bar = user.heading("rag_tables[0].rows[0]")
