@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from agendaparse.grammar.meetings.exclusions import ends_meeting
 
 OUT = "That the press and public be excluded from the meeting"
 AGENDA = "<h1>Cabinet</h1><p>Date: 6 May 2031</p><p>Time: 7 pm</p><p>Venue: Quay Hall</p><h1>Agenda</h1>"
@@ -61,3 +62,17 @@ def test_both_papers(head, business, expected):
 )
 def test_minutes_record_what_happened(business, expected):
     assert exempt(MINUTES, business) == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "ends"),
+    [
+        ("The meeting closed at 9.15 pm.", True),
+        ("Chair closed meeting 9.15 pm", True),
+        ("Closed meeting at 9.15 pm", True),
+        ("Closed Meeting (7.10 pm)", False),
+        ("Return from Closed Meeting (7.40 pm)", False),
+    ],
+)
+def test_a_closed_meeting_is_not_the_close_of_the_meeting(text, ends):
+    assert ends_meeting(text) == ends

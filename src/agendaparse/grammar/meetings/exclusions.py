@@ -111,7 +111,13 @@ _PRIVATE_MINUTES = regex.compile(
     """,
     regex.IX,
 )
-_ENDS_ONLY_PART = regex.compile(r"\b(?:public|press|open|part|session|adjourn\w*)\b", regex.IX)
+_ENDS_ONLY_PART = regex.compile(
+    r"""
+      \b (?:public|press|open|part|session|adjourn\w*) \b
+    | (?: ^ | \b(?:from|into|of|the)\s ) closed \s meeting \b (?!\sat\b)  # "closed" is no verb here
+    """,
+    regex.IX,
+)
 _TIME = regex.compile(r"\d[.:]\d\d|\d\s?[ap]\.?m\b", regex.IX)
 _STARTS_PART = regex.compile(r"\b(?:part|open|public|unrestricted|non.exempt|agored|cyhoeddus)\b", regex.IX)
 _NEXT_MEETING = regex.compile(
