@@ -509,6 +509,11 @@ def implausible(report, blocks=()):
     return [found for found in check_report(report, blocks) if found.code == "value-implausible"]
 
 
+def test_a_clause_that_recommends_something_is_no_lead_in():
+    text = "A. recommends to Council the adoption of: the harbour dues. B. notes the survey."
+    assert not implausible(Report(title="Harbour Dues", recommendations=[Recommendation(text=text)]))
+
+
 def test_a_recommendation_that_introduces_a_table_is_not_cut_short():
     text = "To set the dues as shown below:"
     report = Report(title="Harbour Dues", recommendations=[Recommendation(text=text)])

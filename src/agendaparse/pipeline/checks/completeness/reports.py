@@ -82,7 +82,8 @@ _PERSONAL_EMAIL = regex.compile(r"\b(\p{L}{2,30})\.(\p{L}{3,30})\d*@")
 _LEAD_IN = regex.compile(
     r"""
     \b
-    (?: recommends                                             # "The panel recommends that the council:"
+    (?: (?<! ^ \(? \w{1,3} [.)] \  )                           # not the verb of a clause: "A. recommends to"
+        recommends                                             # "The panel recommends that the council:"
       | (?:is|are) \  (?:recommended|asked|requested|invited)  # "Members are asked to:"
     ) \  (?:to|that) \b [^:]{0,30} :
     """,
