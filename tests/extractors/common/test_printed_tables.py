@@ -48,3 +48,14 @@ def test_a_caption_need_not_span_an_empty_column(first, captions):
     banner = Cell(0, 1, [Block(text="Locks", bold=True)], colspan=2, header=True)
     row = [Cell(1, column, [Block(text=text)]) for column, text in enumerate((first, "Oil the gates", "Red"))]
     assert read_header(Table([banner, *row], "tagged")).captions == captions
+
+
+def test_a_shaded_row_under_the_heading_of_a_group_is_not_in_the_header():
+    def row(number, texts, fill, *, bold=False):
+        span = 2 // len(texts)
+        return [Cell(number, n, [Block(text=text, bold=bold)], colspan=span, fill=fill) for n, text in enumerate(texts)]
+
+    cells = [*row(0, ["Pledge", "Means"], 0x008888, bold=True), *row(1, ["Safer harbours"], 0xCCCCCC, bold=True)]
+    for number, name in enumerate(["Pier", "Quay", "Slip", "Dock", "Yard"], 2):
+        cells += row(number, [name, "New lamps"], 0xCCCCCC if number % 2 else 0xEEEEEE)
+    assert read_header(Table(cells, "tagged")).columns == ("Pledge", "Means")

@@ -2,6 +2,7 @@
 
 import pytest
 
+import agendaparse
 from agendaparse.document import Tag
 from tests.layout.tables.build import BOLD, Canvas, Tagger
 from tests.layout.tables.spreadsheets import parse_pages, parse_sheet, tables_of
@@ -86,6 +87,19 @@ def test_a_dash_above_or_below_a_figure_is_not_its_sign(figures):
         f"Quay|1,250|{figures[0]}",
         f"Slip|1,250|{figures[1]}",
     ]
+
+
+def test_a_sign_that_wraps_beside_a_wrapped_label_stays_with_its_figure():
+    canvas = Canvas().grid(XS, [189, 203, 217, 245])
+    lines = [(52, "Pier"), (250, "1,250"), (350, "900")], [(52, "North Quay"), (250, "1,250"), (350, "-")]
+    printed(HEADER, *lines, [(52, "Repairs"), (350, "1,310")], canvas=canvas)
+    assert [row.replace("- ", "-") for row in rows_of(canvas)[1:]] == ["North Quay Repairs|1,250|-1,310"]
+
+
+def test_plain_text_that_has_lost_its_alignment_is_not_cut_at_each_amount():
+    lines = (f"£{hours}.50 £{hours + 2}.00 {hours}%" for hours in range(12, 18))
+    text = "\n".join(["The charges for a berth are below.", "", "Charge Change Share", *lines])
+    assert tables_of(agendaparse.parse(text.encode())) == []
 
 
 @pytest.mark.parametrize("is_ruled", [False, True])

@@ -22,7 +22,7 @@ def stacked_rows(cells: Sequence[Cell], width: int) -> list[list[str]]:
 def _rows_by_position(cells: Sequence[Cell], width: int) -> list[list[str]]:
     """A row for each line of figures, if each is level with a label of its own. Some columns may have gaps."""
     stacks = [cell for cell in cells if cell.column and is_stack(cell)]
-    if not stacks:
+    if all(read_amount(cell.text) for cell in stacks):  # a dash is a wrapped sign, unless another column has rows
         return []
     filled = [cell for cell in cells if cell.text]
     if filled[0] in stacks or any(not block.lines for cell in filled for block in cell.blocks):

@@ -95,7 +95,7 @@ def _around_leaders(chunk: Chunk) -> list[Chunk]:
 
 def _amounts_apart(chunks: Iterable[Chunk]) -> Iterator[Chunk]:
     for chunk in chunks:
-        if are_amounts(chunk.text):
+        if not chunk.is_plain_text and are_amounts(chunk.text):  # plain text may have lost its alignment
             yield from chunk.words()
         else:
             yield chunk
