@@ -81,6 +81,22 @@ def test_a_narrow_table_on_the_next_page_does_not_join_a_wide_one(top):
     assert [len(table) for table in tables] == [3, 3]
 
 
+@pytest.mark.parametrize(("x", "count"), [(230, 2), (360, 1)], ids=["under words", "under figures"])
+def test_a_key_under_a_column_of_words_does_not_continue_a_table(x, count):
+    canvas = Canvas()
+    print_sheet(canvas, "*Risk|Cause|Score|Cost\nFlood|Spring tides|3|4.1\nFire|Old wiring|1|3.9", WIDTHS, "borders")
+    for score, label in enumerate(["Rare", "Unlikely", "Possible", "Likely", "Certain"], 1):
+        canvas.write(32, 204 + 14 * score, label)
+        canvas.write(x, 204 + 14 * score, f"{score}.0")
+    assert len(tables_of(parse_pages([canvas]))) == count
+
+
+@pytest.mark.parametrize(("dates", "count"), [("|3 May 2030|4 May 2030", 1), ("May 2030||", 2)])
+def test_a_year_marks_a_header_only_above_a_number(dates, count):
+    first = "*Test|Most|North|South\nLead|1.5|0.4|0.6"
+    assert len(in_one_grid(f"{first}\nTaken|{dates}\n*Gas|Limit||\nRadon|2.5|Trace|Trace", WIDTHS)) == count
+
+
 @pytest.mark.parametrize("title", ["", "*The budget of the harbour for the coming year|||Annex\n"])
 def test_a_bold_total_after_a_blank_row_is_no_header_of_numbers(title):
     sheet = f"{title}*Item|Old|New|Next\nPier|1,250|1,310|1,400\n\n*Net|1,250|1,310|1,400\nGrant|250|310|400"

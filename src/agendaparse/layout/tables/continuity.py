@@ -82,13 +82,14 @@ def is_new_header(
     """Whether the rows above some figures are another header than the table's own, and not data or a repeat of it.
 
     Such a header shares names with the table's, gives their figures another scale, or stands out. In the middle of a
-    page, a row that stands out may be a record in bold, so it must also name a year or a unit.
+    page, a row that stands out may be a record in bold, so it must also name a year or a unit above a number.
     """
     naming = {n: names for n, row in enumerate(rows) if _are_above_most(names := _names(row, wording), figures)}
     if not naming:
         return False
     known = _known_names(header, wording)
-    may_stand_out = starts_page or any(_YEAR_OR_UNIT.search(cell.text) for row in rows for cell in row if cell.column)
+    headings = (cell.text for row in rows for cell in _above_numbers(row, figures) if cell.column)
+    may_stand_out = starts_page or any(map(_YEAR_OR_UNIT.search, headings))
     candidates = (_above_numbers(names, figures) for names in naming.values())
     # "On request" may be above every figure, but headers differ.
     distinct = [names for names in candidates if len({cell.text for cell in names}) >= min(2, len(_numbers(figures)))]

@@ -9,7 +9,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.layout.tables.columns import Interval, extents_of
+from agendaparse.layout.tables.columns import Interval, extents_of, is_figure, is_numeric
 from agendaparse.layout.tables.continuity import filled, has_figure, header_fits, rows_above_figures
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
@@ -61,6 +61,8 @@ def _joined(items: Sequence[Item], wording: Wording) -> Table | None:
         return None
     columns = _columns_above(above, below)
     if not columns or not all(_follows_closely(upper, lower) for upper, lower in pairwise(items)):
+        return None
+    if _has_figures_only_under_words(above, below, columns):
         return None
     start = len(above.rows)
     cells = [*above.cells]
@@ -121,6 +123,14 @@ def _columns_above(above: Table, below: Table) -> dict[int, int]:
             return {}
         columns[column] = over[0]
     return columns if len(upper) >= MIN_COLUMNS else {}
+
+
+def _has_figures_only_under_words(above: Table, below: Table, columns: dict[int, int]) -> bool:
+    """Whether all the figures of the lower table would be in columns of words, as those of a key to the upper may."""
+    body = [cell for row in above.rows[len(rows_above_figures(above)) :] for cell in filled(row)]
+    with_words = {cell.column for cell in body} - {cell.column for cell in body if is_numeric(cell.text)}
+    with_figures = {columns.get(cell.column) for cell in below.cells if is_figure(cell.text)}
+    return bool(with_figures) and with_figures <= with_words
 
 
 def _extents(table: Table) -> dict[int, Interval]:
