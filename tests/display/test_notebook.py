@@ -1,6 +1,7 @@
 """The notebook views."""
 
 import pickle
+import re
 
 import pytest
 from lxml.html import fromstring
@@ -116,7 +117,8 @@ def test_a_table_has_its_colours_and_names_those_of_cells_without_words() -> Non
     assert "| Pier | (green) | + | ● (blue) |\n| Hall |  |  |  |" in table.to_markdown()
     for html in (shown(table) or "", shown(Report(tables=(table,))) or ""):
         assert html.count('style="background: #') == 3
-        assert ">(green)<" in html
+        assert re.search('<td title="green"[^>]*></td>', html)
+        assert ">● (blue)<" in html
 
 
 def test_a_single_record_shows_its_fields(pack: AgendaPack) -> None:

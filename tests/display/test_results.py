@@ -80,7 +80,7 @@ def results(archive):
         minutes.decisions(), minutes.attendance_by_status(), minutes.declarations_for(minutes.items[0]),
         archive, archive.search(first["title"]), archive.search("zzz"), archive.timeline(first["title"]),
         archive.meeting(first["council"], first["committee"], first["meeting_date"]), archive.check(),
-        archive.meetings(),
+        archive.meetings(), pack.figures(),
         archive.person(archive.tables.attendance.rows()[0]["name"]), archive.person("Nobody"),
         archive.rag_history(archive.tables.rag_rows.rows()[0]["ref"]), archive.rag_history("Z 99"),
         Summary(parsed=2, failed={"damaged": 1}), SavedPdf(Path("report.pdf"), (3, 4), ()),
