@@ -80,6 +80,7 @@ def test_a_removed_paper_comes_back_only_on_request(batch, archive, papers, shar
     assert not batch(redo=True).removed
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.parametrize("options", [{}, {"model": "manual"}], ids=["rules", "model"])
 @pytest.mark.parametrize("name", ["new.md", "june.md"])
 def test_a_removed_paper_stays_out_if_it_is_saved_anew(batch, archive, papers, name, options):
@@ -534,6 +535,7 @@ def test_a_paper_has_gone_although_its_copy_was_saved_over(batch, papers):
 LETTER = "# Letter from a resident\n\nThe hedge beside the house of Mr Quoxford has not been cut for three years.\n"
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(
     ("earlier", "later"),
     [

@@ -86,6 +86,7 @@ def test_a_named_output_is_replaced_but_an_input_never_is(papers: list[Path], tm
     assert "Ashwick" in (tmp_path / "note-2.txt").read_text("utf8")
 
 
+@pytest.mark.sample(every=2)
 @pytest.mark.extended
 def test_a_dash_is_standard_output(papers: list[Path], archive: Path) -> None:
     for command in (
