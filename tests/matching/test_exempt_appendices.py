@@ -81,6 +81,11 @@ def test_a_report_with_that_appendix_printed_in_it_is_closed():
     assert closed("Appendix 4 is exempt.", "#Appendix 4 - Offers", "It is low.", exempt=True).startswith("report")
 
 
+def test_a_form_that_says_there_is_no_exempt_appendix_leaves_its_report_open():
+    body = ["The pier is old."] * 40
+    assert closed(*body, "#Appendix 4 - Exempt Information", "#NO", "Appendix 5 - Consultation", "#NO") == ""
+
+
 def test_a_report_that_the_user_calls_exempt_is_so_whole():
     corrections = [{"action": "correct", "path": "reports[0].exempt"}]
     assert closed("Appendix 2 is exempt.", exempt=True, corrections=corrections) == ALL

@@ -245,6 +245,7 @@ def test_an_exclusion_that_is_only_a_title_may_be_denied(text):
         (["#Appendix 2 is not for publication", PRIVATE_TEXT], False),
         (["#Appendices", "#Appendix A - Bids (Exempt)", PRIVATE_TEXT], False),
         (["#Appendix A - Bids (Exempt)", "#Appendix B - Map", PRIVATE_TEXT], False),
+        (["#Exempt Information", "#NO", PRIVATE_TEXT], False),
         (["#Exempt Students", PRIVATE_TEXT], False),
         (["#Closed Items", PRIVATE_TEXT], False),
     ],

@@ -51,14 +51,18 @@ def _starts_page(blocks: Sequence[SectionBlock], index: int) -> bool:
 
 
 def _heads_text(blocks: Sequence[SectionBlock], index: int) -> bool:
-    """Whether a line has text under it, and is not an entry in a list of appendices."""
-    if index + 1 == len(blocks):
+    """Whether a line has text under it, and is not an entry in a list of appendices or a question on a form."""
+    if index + 1 == len(blocks) or _is_no(blocks[index + 1].text):
         return False
     if not mentions_appendix(blocks[index].text):
         return True
     if read_appendix(blocks[index + 1].text) and read_appendix(blocks[index].text):
         return False
     return index == 0 or _starts_page(blocks, index) or not _leads_list(blocks[index - 1])
+
+
+def _is_no(text: str) -> bool:
+    return len(text.split()) == 1 and names_nobody(text)
 
 
 def _leads_list(block: SectionBlock) -> bool:
