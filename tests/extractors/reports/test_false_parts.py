@@ -155,3 +155,9 @@ def test_an_appendix_that_the_report_cites_is_its_own(cited, own_list, appendice
     papers = "# Background Papers\n1. Survey of the pier\n2. Appendix 1 - Fares"
     found = report(f"{HEAD}# Recommendations\nThat the fares in {cited} be approved.\n{own_list}{papers}")
     assert list(found.appendices) == appendices
+
+
+def test_a_report_need_not_cite_all_of_its_appendices():
+    papers = "# Background Papers\n1. Survey of the pier\n2. Appendix 1 - Fares\n3. Appendix 2 - Map"
+    found = report(f"{HEAD}# Recommendations\nThat the fares in Appendix 1 be approved.\n{papers}")
+    assert found.appendices == ("Appendix 1 - Fares", "Appendix 2 - Map")

@@ -180,7 +180,7 @@ def _is_appendix(block: Block) -> bool:
 def _appendices_among_papers(papers: ReportSection, sections: Sequence[ReportSection]) -> list[Block]:
     """The report's own appendices among its background papers. They need no number if the heading names both lists.
 
-    Under "Background papers" alone, one is an earlier report's, unless this report cites it and has no other list.
+    Under "Background papers" alone, they are an earlier report's, unless this report cites one and has no other list.
     """
     title = papers.title or ""
     if "appendices" in subjects_of(title):
@@ -191,7 +191,7 @@ def _appendices_among_papers(papers: ReportSection, sections: Sequence[ReportSec
     if any(section.kind == "appendices" for section in sections):
         return []
     cited = cited_appendices(block.text for section in sections if section is not papers for block in section.blocks)
-    return [block for block in entries if not cited.isdisjoint(cited_appendices([block.text]))]
+    return [] if cited.isdisjoint(cited_appendices(block.text for block in entries)) else entries
 
 
 def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]:
