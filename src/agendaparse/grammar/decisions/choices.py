@@ -12,7 +12,9 @@ _STEMS = (  # a cheap test
 )  # fmt: skip
 _GO_AHEAD = r"(?: the | their | its ) \s (?: go[\s-]ahead | green\slight )"
 _OFFERED = r"\b (?: quot(?:e|ation) | tender | option | estimate | design | contractor | supplier ) s? \b"
-_CONDUCT = r"(?: comment | speak | vote | abstain | attend | ask | answer | stand | remain | leave | take\spart ) \b"
+_CONDUCT = r"""
+    (?: comment | speak | discuss | vote | abstain | attend | ask | answer | stand | remain | leave | take\spart ) \b
+"""
 _CHOICE = regex.compile(
     rf"""\b (?<! \bco[\s-] )
     (?: (?P<task> chose | opted | declined ) (?= \s (?:not\s)? to \s (?! {_CONDUCT} ) )   # "chose to repair it"
