@@ -5,6 +5,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 import agendaparse
+from agendaparse.readers.pictures.availability import models_folder
 from agendaparse.runtime.deadline import current_deadline
 from tests.readers.pictures.build import GRID, ON_THE_RIGHT, RAG, RENTS, WHITE_ON_NAVY, disc, report, table
 
@@ -101,3 +102,19 @@ def test_threads_share_the_models():
     data = report(table(RENTS))
     with ThreadPoolExecutor(2) as pool:
         assert list(map(cells, pool.map(agendaparse.parse, [data, data]))) == [RENTS, RENTS]
+
+
+def test_a_second_recogniser_is_loaded_only_for_a_second_thread(monkeypatch):
+    from agendaparse.readers.pictures import ppocr
+
+    loaded = []
+    load = ppocr.cv2.dnn.readNetFromONNX
+    monkeypatch.setattr(ppocr.cv2.dnn, "readNetFromONNX", lambda model: loaded.append(1) or load(model))
+    models = ppocr.Models(models_folder())
+    blank = ppocr.np.full((48, 400, 3), 255, "uint8")
+    for _ in range(3):
+        models.read_line(blank)
+    assert len(loaded) == 1
+    with ThreadPoolExecutor(4) as pool:
+        list(pool.map(models.read_line, [blank] * 8))
+    assert len(loaded) == ppocr.MAX_RECOGNISERS

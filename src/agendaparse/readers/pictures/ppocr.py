@@ -8,6 +8,7 @@ import unicodedata
 from functools import cache
 from itertools import groupby
 from pathlib import Path
+from queue import LifoQueue
 from typing import NamedTuple
 
 import cv2
@@ -33,10 +34,11 @@ UNCLIP_RATIO = 1.6  # the core is grown by this times its area over its perimete
 LINE_HEIGHT = 48  # pixels
 MIN_LINE_WIDTH = 64
 STEP = 8  # pixels of a line for each answer of the recogniser
+MAX_RECOGNISERS = 2  # a line is too small for OpenCV to share well among processors, but a copy takes 110 MB
 
 _PRINTED = regex.compile(r"[\p{Latin} -~\xa1-\xbf×÷‐-…€−≤≥]*")  # most of the 18,000 characters are Chinese
 _DASHES = frozenset("‐‑‒–—−")
-_LOCK = threading.Lock()  # a network serves one thread at a time, and OpenCV gives it every processor
+_LOADING = threading.Lock()
 
 
 class Letter(NamedTuple):
@@ -49,7 +51,7 @@ class Letter(NamedTuple):
 
 def load_models(folder: Path) -> Models:
     """The models in a folder, which a process loads once."""
-    with _LOCK:
+    with _LOADING:
         return _loaded(folder)
 
 
@@ -62,11 +64,11 @@ class Models:
     """The detector and the recogniser. Both take level pictures in blue, green and red."""
 
     def __init__(self, folder: Path) -> None:
-        """Load them. OpenCV is given their bytes, because on Windows it cannot open every path."""
-        detector, recogniser = ((folder / name).read_bytes() for name in (DETECTOR, RECOGNISER))
-        self._detector = _network(detector)
-        self._recogniser = _network(recogniser)
-        alphabet = ["", *map(_usual_form, _alphabet(recogniser)), " "]  # the first is "no new character"
+        """Read the alphabet. The networks are loaded when they are first run."""
+        self._detector = _Network(folder / DETECTOR, max_copies=1)
+        self._recogniser = _Network(folder / RECOGNISER, MAX_RECOGNISERS)
+        characters = _alphabet((folder / RECOGNISER).read_bytes())
+        alphabet = ["", *map(_usual_form, characters), " "]  # the first is "no new character"
         printed = ((character, index) for index, character in enumerate(alphabet) if _PRINTED.fullmatch(character))
         forms = group_pairs(printed)
         self._alphabet = list(forms)
@@ -78,7 +80,7 @@ class Models:
         height, width = pixels.shape[:2]
         scale = min(DETECTION_DPI / dpi, (MAX_DETECTION_PIXELS / (width * height)) ** 0.5)
         across, down = (max(round(side * scale / DETECTION_GRID), 1) * DETECTION_GRID for side in (width, height))
-        scores = _run(self._detector, cv2.resize(pixels, (across, down), interpolation=cv2.INTER_AREA))[0]
+        scores = self._detector.run(cv2.resize(pixels, (across, down), interpolation=cv2.INTER_AREA))[0]
         lines = []
         for x, y, wide, high, _ in Components((scores > MIN_PIXEL_SCORE).astype(np.uint8)).boxes.tolist():
             if min(wide, high) >= MIN_CORE and scores[y : y + high, x : x + wide].mean() >= MIN_LINE_SCORE:
@@ -95,7 +97,7 @@ class Models:
         scaled = cv2.resize(pixels, (scaled_width, LINE_HEIGHT), interpolation=cv2.INTER_CUBIC)
         padding = max(MIN_LINE_WIDTH - scaled_width, STEP + -scaled_width % STEP)
         padded = np.pad(scaled, ((0, 0), (0, padding), (0, 0)), constant_values=round(MID_GREY))
-        outputs = _run(self._recogniser, padded)[:, self._outputs]
+        outputs = self._recogniser.run(padded)[:, self._outputs]
         scores = np.add.reduceat(outputs, self._first_outputs, axis=1)  # the forms of a character share its probability
         letters = []
         for best, group in groupby(range(len(scores)), scores.argmax(axis=1).__getitem__):
@@ -106,15 +108,25 @@ class Models:
         return letters
 
 
-def _network(model: bytes) -> cv2.dnn.Net:
-    return cv2.dnn.readNetFromONNX(np.frombuffer(model, np.uint8))
+class _Network:
+    """A model for several threads. Each copy serves one at a time, and another is loaded only if all are busy."""
 
+    def __init__(self, file: Path, max_copies: int) -> None:
+        self._file = file
+        self._idle: LifoQueue[cv2.dnn.Net | None] = LifoQueue()  # None is a copy that has not been loaded
+        for _ in range(max_copies):
+            self._idle.put(None)
 
-def _run(network: cv2.dnn.Net, pixels: MatLike) -> NDArray[np.float32]:
-    checkpoint()
-    with _LOCK:
-        network.setInput(cv2.dnn.blobFromImage(pixels, 1 / MID_GREY, mean=(MID_GREY,) * 3))
-        return np.array(network.forward()[0], np.float32)
+    def run(self, pixels: MatLike) -> NDArray[np.float32]:
+        checkpoint()
+        copy = self._idle.get()
+        try:
+            if copy is None:  # OpenCV is given the bytes, because on Windows it cannot open every path
+                copy = cv2.dnn.readNetFromONNX(np.fromfile(self._file, np.uint8))
+            copy.setInput(cv2.dnn.blobFromImage(pixels, 1 / MID_GREY, mean=(MID_GREY,) * 3))
+            return np.array(copy.forward()[0], np.float32)
+        finally:
+            self._idle.put(copy)
 
 
 def _alphabet(model: bytes) -> list[str]:

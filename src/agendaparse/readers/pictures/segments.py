@@ -70,7 +70,8 @@ def cut_out(segment: Rect, pixels: Pixels, rules: Rules) -> Pixels:
     """The picture of a segment, with its background in place of rules."""
     area = slice(segment.top, segment.bottom), slice(segment.x0, segment.x1)
     part = pixels[area].copy()
-    part[rules.mask[area] > 0] = np.median(part, axis=(0, 1))
+    if (on_rule := rules.mask[area] > 0).any():
+        part[on_rule] = np.median(part, axis=(0, 1))
     return part
 
 
