@@ -27,6 +27,19 @@ def columns(canvas):
         canvas.rect(80 + 70 * step, 30, 30, 15 * step + 9, fill=1)
 
 
+def stacked_columns(canvas):
+    for step in range(6):
+        canvas.drawRightString(34, 40 + 19 * step, f"{20 * step}%")
+    for step in range(7):
+        x = 56 + 55 * step
+        canvas.drawString(x - 4, 22, f"Mar-3{step}")
+        for bottom, height, shade in ((42, 30, 0.6), (72, 45, 0.8), (117, 22, 0.7)):
+            canvas.setFillGray(shade)
+            canvas.rect(x, bottom, 26, height, fill=1, stroke=0)
+            canvas.setFillGray(0)
+            canvas.drawString(x + 3, bottom + height / 2 - 4, f"{height + step}%")
+
+
 def bars(canvas):
     for step, length in enumerate((21, 83, 196, 100, 45)):
         canvas.drawRightString(130, 128 - 22 * step, "Rather too short for us")
@@ -79,6 +92,13 @@ def judged(picture):
     return content_of(picture.convert("L").resize((round(SCALE * width), round(SCALE * height))))
 
 
+def shaded(*columns, rows=(0, -1)):
+    return [("BACKGROUND", (column, rows[0]), (column, rows[1]), "#ccddee") for column in columns]
+
+
+QUARTERS = [["Harbour wall repairs", *["1,204"] * 8]] * 6
+SPACED = [["Harbour wall repairs", *["1,204", ""] * 4]] * 6
+PLAN = [["Harbour wall repairs", *["1,204", ""] * 4]] * 8
 CENTRED_HEADERS = [
     ["", "Opening\nbudget\n2031", "New\ngrowth", "Savings\nagreed\nearlier"],
     ["Total", "239", "5", "(2)"],
@@ -92,6 +112,11 @@ CENTRED_HEADERS = [
         pytest.param(lambda: table(RENTS, GRID, *WHITE_ON_NAVY), id="white on navy"),
         pytest.param(lambda: table(RENTS, ON_THE_RIGHT, ("BACKGROUND", (0, 1), (-1, -1), "#ccddee")), id="shaded"),
         pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 3], ON_THE_RIGHT, widths=(55, 60)), id="narrow"),
+        pytest.param(lambda: table([["Band", "Charge"], ["D", "1,125.40"]], GRID, widths=(60, 70)), id="four cells"),
+        pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], GRID, widths=(36, 40)), id="very narrow"),
+        pytest.param(lambda: table(QUARTERS, *shaded(1, 3, 5, 7), widths=(90, *[40] * 8)), id="banded columns"),
+        pytest.param(lambda: table(SPACED, *shaded(1, 3, 5, 7), widths=(90, *[44, 8] * 4)), id="narrow gutters"),
+        pytest.param(lambda: table(PLAN, *shaded(1, 3, 5, 7, rows=(2, 3)), widths=(90, *[40] * 8)), id="a few fills"),
         pytest.param(
             lambda: table(CENTRED_HEADERS, ("VALIGN", (0, 0), (-1, -1), "MIDDLE"), widths=(60, 42, 36, 42)),
             id="close headers and one row",
@@ -125,13 +150,25 @@ def test_prose_is_text():
     assert judged(prose()) == "text"
 
 
-@pytest.mark.parametrize("draw", [columns, bars, markers, map_with_key, upright_labels, lines_with_key])
+@pytest.mark.parametrize(
+    "draw", [columns, stacked_columns, bars, markers, map_with_key, upright_labels, lines_with_key]
+)
 def test_a_chart_or_map_is_neither(draw):
     assert judged(drawn(440, 150, draw)) is None
 
 
 def test_a_logo_is_no_table():
     assert judged(drawn(110, 64, logo)) != "table"
+
+
+@pytest.mark.parametrize("size", [18, 19, 20, 21])
+def test_the_stems_of_large_letters_make_no_columns(size):
+    def name(canvas):
+        canvas.setFont("Helvetica", size)
+        for line, words in enumerate(["Hillside Millennium Hall", "Illuminations and Hill Mill", "Hill Hall Limited"]):
+            canvas.drawString(4, 56 - 23 * line, words)
+
+    assert judged(drawn(250, 80, name)) != "table"
 
 
 def test_a_photograph_is_neither():

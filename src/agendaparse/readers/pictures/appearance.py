@@ -40,13 +40,13 @@ MAX_DRAWN_SHARE = 0.5  # the area of drawings, relative to that of the text
 MAX_SPACE = 0.8  # between two words of a cell, in heights
 MIN_ROW_TEXT_PX = 50  # the length of the text in a usual row; the labels of an axis are shorter
 MIN_TABLE_HEIGHT_SHARE = 0.22  # that is in rows with columns; a chart has those only under its plot
-MIN_CELLS = 6
+MIN_CELLS = 4
 MIN_GRID = (3, 12)  # the columns and cells of a table that is sideways or beside a drawing
 MIN_WORD_ASPECT = 3
 USUAL_TEXT_PX = 12
 MIN_WORD_SHARE = 0.3  # of level text
-MIN_LARGE_TEXT_PX = 26
-MIN_TABLE_ASPECT = 12.5  # its width, in heights of its text; the letters of a logo are larger
+MIN_LARGE_TEXT_PX = 24
+MIN_TABLE_ASPECT = 12.5  # the width of a table in large type, in heights of its text; a logo is narrower
 MIN_TABLE_SHARE = 0.4  # of the text that is in columns; the rest may be a title, headings and notes
 MIN_TEXT_HEIGHT_SHARE = 0.35
 MIN_TEXT_LINES = 3
@@ -54,6 +54,8 @@ MIN_TEXT_ASPECT = 6  # the length of a usual line of text, in heights; the lines
 MAX_SCALE_SHARE = 0.2
 MIN_BARS = 3
 MIN_BAR_PX = 12
+MIN_COLUMN_GAP = 0.5  # between two columns of a chart, relative to their width
+MIN_COLUMN_HEIGHT_SHARE = 0.3  # of the rows; the others are its title, axis and key
 MIN_FILL_CONTRAST = 16  # of 255
 MIN_BAR_FLAT_SHARE = 0.7  # of its pixels; blurred words have less
 
@@ -74,6 +76,8 @@ def content_of(picture: Image) -> Content | None:
         if _word_share(segments) > max(level_share, MIN_WORD_SHARE):
             return "sideways table" if _is_grid(turned, segments, drawings) else None
     content = _level_content(picture, *marks)
+    if content == "table" and _text_height(marks[0]) >= MIN_LARGE_TEXT_PX:
+        content = None  # the stems of large letters are taken for rules, and leave gaps that seem to be columns
     if content == "table" or _is_table_in_large_type(picture):
         return "table"
     if any(_is_grid(picture, *(_within(part, boxes) for boxes in marks)) for part in _parts(picture)):
@@ -84,7 +88,10 @@ def content_of(picture: Image) -> Content | None:
 def _is_table_in_large_type(picture: Image) -> bool:
     halved = picture.reduce(2)
     segments, drawings = _marks(halved) or ([], [])
-    return _level_content(halved, segments, drawings) == "table" and _text_height(segments) >= MIN_LARGE_TEXT_PX / 2
+    height = _text_height(segments)
+    if height < MIN_LARGE_TEXT_PX / 2 or Box.around(segments).width < MIN_TABLE_ASPECT * height:
+        return False
+    return _level_content(halved, segments, drawings) == "table"
 
 
 def _word_share(segments: Sequence[Box]) -> float:
@@ -139,13 +146,12 @@ def _level_content(picture: Image, segments: Sequence[Box], drawings: Sequence[B
         return None
     rows = _rows(segments)
     length = median(map(_length, rows))
-    if length < MIN_ROW_TEXT_PX or _has_axis(rows) or _has_bars(picture, rows):
+    if length < MIN_ROW_TEXT_PX or _has_axis(rows) or _has_bars(picture, rows) or _has_columns(picture, rows):
         return None
     extent = Box.around(segments)
-    text_height = _text_height(segments)
-    if extent.width >= MIN_TABLE_ASPECT * text_height and _is_table(rows, extent):
+    if _is_table(rows, extent):
         return "table"
-    is_text = len(rows) >= MIN_TEXT_LINES and length >= MIN_TEXT_ASPECT * text_height
+    is_text = len(rows) >= MIN_TEXT_LINES and length >= MIN_TEXT_ASPECT * _text_height(segments)
     return "text" if is_text and _height(rows) >= MIN_TEXT_HEIGHT_SHARE * extent.height else None
 
 
@@ -254,9 +260,27 @@ def _has_bars(picture: Image, rows: Sequence[Sequence[Box]]) -> bool:
     """Whether most rows are beside fills that start at one axis and differ in length, as in a horizontal bar chart."""
     background = background_level(picture)
     middles = (int(Box.around(row).mid_y) for row in rows)
-    bars = {bar for y in middles for bar in _fills(picture.crop((0, y, picture.width, y + 1)), background)}
+    fills = (fill for y in middles for fill in _fills(picture, y, background))
+    bars = {(start // RULE_GAP_PX, end // RULE_GAP_PX) for start, end in fills}  # in steps that hide their blur
     lengths = Counter(start for start, _ in bars)
     return max(lengths.values(), default=0) >= max(MIN_BARS, len(rows) / 2)
+
+
+def _has_columns(picture: Image, rows: Sequence[Sequence[Box]]) -> bool:
+    """Whether fills run down past many rows with wide, empty paper between them, as in a column chart with labels."""
+    background = background_level(picture)
+    crossed = sum(_count_columns(picture, upper, lower, background) >= MIN_BARS for upper, lower in pairwise(rows))
+    return crossed >= MIN_COLUMN_HEIGHT_SHARE * len(rows)
+
+
+def _count_columns(picture: Image, upper: Sequence[Box], lower: Sequence[Box], background: int) -> int:
+    """The fills between two rows that have a wide gap on their right, in which neither row has text."""
+    y = int(Box.around(upper).bottom + Box.around(lower).top) // 2
+    return sum(
+        following - end >= MIN_COLUMN_GAP * (end - start)
+        and not any(end < cell.mid_x < following for cell in (*upper, *lower))
+        for (start, end), (following, _) in pairwise(_fills(picture, y, background))
+    )
 
 
 def background_level(picture: Image) -> int:
@@ -265,11 +289,11 @@ def background_level(picture: Image) -> int:
     return histogram.index(max(histogram))
 
 
-def _fills(row: Image, background: int) -> Iterator[tuple[int, int]]:
-    """The start and end of each filled stretch in a row of pixels, in steps that hide their blur."""
-    levels = row.tobytes()
+def _fills(picture: Image, y: int, background: int) -> Iterator[tuple[int, int]]:
+    """The start and end of each filled stretch in a row of pixels."""
+    levels = picture.crop((0, y, picture.width, y + 1)).tobytes()
     is_filled = [abs(level - background) >= MIN_FILL_CONTRAST for level in levels]
     for start, end in _stretches(is_filled, RULE_GAP_PX):  # the gaps are white letters and rules
         flat = sum(abs(left - right) <= MAX_FLAT_STEP for left, right in pairwise(levels[start:end]))
         if flat >= max(MIN_BAR_PX, MIN_BAR_FLAT_SHARE * (end - start)):
-            yield start // RULE_GAP_PX, end // RULE_GAP_PX
+            yield start, end
