@@ -99,6 +99,12 @@ def test_a_sideways_table_is_reported_and_not_read():
     assert note.message.endswith("it is a sideways table.")
 
 
+@pytest.mark.parametrize(("bottom", "reported"), [(404, 1), (340, 2)], ids=["on its shadow", "below another"])
+def test_a_picture_is_reported_once(bottom, reported):
+    data = report(table(), on_it=lambda canvas: canvas.drawImage(ImageReader(table()), 192, bottom, 204, 58))
+    assert len(codes(data, ocr=False)) == reported
+
+
 def test_a_table_with_a_label_on_it_is_reported():
     data = report(table(), on_it=lambda canvas: canvas.drawString(250, 445, "Draft"))
     assert codes(data, ocr=False) == ["picture-not-read"]

@@ -21,6 +21,7 @@ from agendaparse.readers.pictures.appearance import (
     may_be_table,
 )
 from agendaparse.runtime.deadline import checkpoint
+from agendaparse.utils.grouping import join_consecutive
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -30,6 +31,7 @@ MARGIN = 0.18  # share of the page height at the top and at the bottom where let
 MIN_SCAN_SIDES = (0.85, 0.95)  # shares of the page's two sides that a scan fills; its paper may have another shape
 MAX_LABEL_WORDS = 20
 MIN_LETTERHEAD_PAGES = 3
+MIN_SHADOW_OVERLAP = 0.7  # share of the area around both
 
 
 class TextPicture(NamedTuple):
@@ -101,7 +103,7 @@ def pasted_pictures(page: Page) -> Iterator[Box]:
     """The parts of a page that a picture has, if it could be a table and is neither a scan nor a background."""
     if page.problem or not page.images:
         return
-    joined = _joined_strips([image.box for image in page.images])
+    joined = _joined_parts([image.box for image in page.images])
     boxes = [
         Box(max(x0, 0), max(top, 0), min(x1, page.width), min(bottom, page.height)) for x0, top, x1, bottom in joined
     ]
@@ -138,13 +140,14 @@ def _is_body_text(box: Box, page: Page) -> bool:
     return is_wide and not _is_in_margin(box, page) and not _runs_on(box, page)
 
 
-def _joined_strips(boxes: Sequence[Box]) -> list[Box]:
-    """Join the horizontal strips into which printer drivers cut a picture."""
-    joined: list[Box] = []
-    for box in boxes:
-        last = joined[-1] if joined else None
-        if last and abs(last.x0 - box.x0) < 1 and abs(last.x1 - box.x1) < 1 and last.overlap_y(box) > -1:
-            joined[-1] = Box.around((last, box))
-        else:
-            joined.append(box)
-    return joined
+def _joined_parts(boxes: Sequence[Box]) -> list[Box]:
+    """Join the parts that are drawn for one picture, so that it is read whole and once."""
+    return join_consecutive(boxes, _is_same_picture, lambda *parts: Box.around(parts))
+
+
+def _is_same_picture(first: Box, second: Box) -> bool:
+    """Whether they are horizontal strips, into which printer drivers cut a picture, or a shadow and its picture."""
+    if abs(first.x0 - second.x0) < 1 and abs(first.x1 - second.x1) < 1 and first.overlap_y(second) > -1:
+        return True
+    both = Box.around((first, second))
+    return first.overlap(second) >= MIN_SHADOW_OVERLAP * both.width * both.height
