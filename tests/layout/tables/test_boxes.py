@@ -13,6 +13,7 @@ from tests.layout.tables.build import Canvas, Tagger, texts_of
 FEES = [["Berth", "Day", "Week"], ["Inner", "12.50", "60.00"], ["Outer", "10.50", "48.00"]]
 XS = [50, 200, 350, 545]
 PROSE = "The fees of the harbour were last raised in the spring, and its income has fallen since then."
+WRAPPED = [PROSE.replace(".", " in"), "each of the three quarters."]
 
 
 def laid_out(canvas, *tags):
@@ -48,6 +49,31 @@ def test_the_prose_in_a_box_is_not_part_of_its_table():
 
 def test_a_title_across_a_table_stays_in_it():
     assert outline(boxed("Fees of the harbour.")) == [[["Fees of the harbour."], *FEES, ["Fees of the harbour."]]]
+
+
+def untagged_box(lines_above, rows):
+    """A box with some lines of text above a table, and two below."""
+    canvas = Canvas().grid([50, 545], [80, 120]).grid(XS, [120, 140, 160, 180]).grid([50, 545], [180, 220])
+    for top, lines in ((95, lines_above), (195, WRAPPED)):
+        for number, line in enumerate(lines):
+            canvas.write(51, top + 12 * number, line)
+    for number, row in enumerate(rows):
+        for x, text in zip(XS, row, strict=False):
+            canvas.write(x + 5, 135 + 20 * number, text)
+    return lay_out(document(canvas.page), MEETING_WORDING).pages[0].items
+
+
+def test_the_prose_in_a_box_without_tags_is_not_part_of_its_table():
+    assert outline(untagged_box(WRAPPED, FEES)) == [" ".join(WRAPPED), FEES, " ".join(WRAPPED)]
+
+
+@pytest.mark.parametrize(
+    ("lines_above", "rows"),
+    [([PROSE], FEES), (WRAPPED, [FEES[1], *FEES[1:]]), (WRAPPED, [FEES[0], *[["Inner", "Yes", "No"]] * 2])],
+    ids=["a title of one line", "a note on a later page of a schedule", "a form without figures"],
+)
+def test_a_note_across_a_table_without_tags_stays_in_it(lines_above, rows):
+    assert [type(item) for item in untagged_box(lines_above, rows)] == [Table]
 
 
 def test_a_cell_keeps_its_tagged_paragraphs_when_the_page_gives_the_grid():
