@@ -64,6 +64,16 @@ def test_plain_names_in_bold_are_a_header_at_the_top_of_a_page():
     assert on_two_pages(FIRST, f"*Market|Resident|Visitor\n{ROWS}")[1][0] == "Market|Resident|Visitor"
 
 
+@pytest.mark.parametrize(("top", "count"), [("Market|Resident|Visitor", 2), ("Tolls|On request|On request", 1)])
+def test_plain_names_are_a_header_at_the_top_of_a_page_if_the_last_header_was_plain(top, count):
+    assert len(on_two_pages(FIRST.removeprefix("*"), f"{top}\n{ROWS}")) == count
+
+
+def test_rows_of_words_continue_a_grid_with_a_bold_header_after_a_blank_row():
+    sheet = "*Name|Role|Ward\nAnn Roe|Chair|North\n\nBen Ash|Clerk|South\nCy Elm|Warden|East"
+    assert len(tables_of(parse_sheet(sheet, WIDTHS[:3], "borders", tagged=False))) == 1
+
+
 def test_a_new_title_above_the_same_header_starts_another_table():
     sheets = (f"*{title}||\n*Item|Old|New\n{rows}" for title, rows in (("Harbour", "Skiff|12|13"), ("Market", ROWS)))
     assert [table[1] for table in on_two_pages(*sheets)] == ["Skiff|12|13", "Stall|41.20|44.00"]

@@ -1,16 +1,15 @@
 """Whether rows belong under the header above them.
 
-`header_fits` decides for any two tables. Tags and grids are joined before they have columns, and only if they plainly
-lack a header (`lacks_header`). If one had a header after all, `is_new_header` finds it in the finished table.
+`header_fits` decides for two parts, whether a page's end, blank rows or tags separate them. `is_new_header` is its test
+of a header, which also finds one among the rows of a single part.
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from itertools import takewhile
-from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
-from agendaparse.layout.tables.columns import is_amount, is_figure, is_numeric, is_whole_amount
+from agendaparse.layout.tables.columns import is_figure, is_numeric, is_whole_amount
 from agendaparse.layout.tables.header_rows import MIN_HEADERS, count_header_rows, count_repeated_rows
 from agendaparse.layout.wording import Wording
 
@@ -19,13 +18,6 @@ _SPACING = re.compile(r"[\s'‘’()]+")
 
 Row = Sequence[Cell]
 """The cells of a row that have text."""
-
-
-class Text(NamedTuple):
-    """The text of a cell whose column is not known yet."""
-
-    text: str
-    bold: bool
 
 
 def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: bool) -> bool:
@@ -40,13 +32,14 @@ def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: b
     """
     if _starts_with_title_and_header(below) and not count_header_rows(above):
         return False
-    if count_repeated_rows(above, below):
-        return same_columns
     header, top = rows_above_figures(above), rows_above_figures(below)
-    if len(top) == len(below.rows):
-        return True
-    figures = filled(below.rows[len(top)])
+    if header and count_repeated_rows(above, below):
+        return same_columns
     is_only_header = len(header) == len(above.rows)
+    if len(top) == len(below.rows):  # without figures, only its style shows a header
+        needs_header = count_header_rows(above) > 0 and not count_header_rows(below)
+        return same_columns or needs_header or are_units(top, wording)
+    figures = filled(below.rows[len(top)])
     if same_columns:
         has_header = not is_only_header and is_new_header(top, figures, header, wording, starts_page=True)
     else:
@@ -55,34 +48,14 @@ def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: b
     return not has_header and (is_only_header or not _has_other_scale(top, header, wording))
 
 
-def lacks_header(first: Sequence[Text], rest: Iterable[Text], above: Iterable[Text], *, in_one_sheet: bool) -> bool:
-    """Whether a part of a table needs the header of the part above it, judged without their columns.
-
-    Args:
-        first: Its first row of several texts.
-        rest: Its other texts.
-        above: The texts of the part above; of a grid, only its first row.
-        in_one_sheet: Whether tags show that only blank rows part them. Otherwise plain words may be a header too.
-    """
-    if any(is_amount(cell.text) for cell in first):
-        return True
-    if is_bold_text(first):
-        return in_one_sheet and is_bold_text(above)  # the rest of a tall header
-    return in_one_sheet or (all(cell.bold for cell in above) and not any(is_amount(cell.text) for cell in rest))
-
-
-def is_bold_text(texts: Iterable[Text]) -> bool:
-    """Whether texts are bold and have no amounts."""
-    return all(cell.bold and not is_amount(cell.text) for cell in texts)
-
-
 def is_new_header(
     rows: Sequence[Row], figures: Row, header: Sequence[Row], wording: Wording, *, starts_page: bool = False
 ) -> bool:
     """Whether the rows above some figures are another header than the table's own, and not data or a repeat of it.
 
     Such a header shares names with the table's, gives their figures another scale, or stands out. In the middle of a
-    page, a row that stands out may be a record in bold, so it must also name a year or a unit above a number.
+    page, a row that stands out may be a record in bold, so it must also name a year or a unit above a number. At the
+    top of a page, it is enough that it has the style of the table's header, even if that is plain.
     """
     naming = {n: names for n, row in enumerate(rows) if _are_above_most(names := _names(row, wording), figures)}
     if not naming:
@@ -95,7 +68,9 @@ def is_new_header(
     distinct = [names for names in candidates if len({cell.text for cell in names}) >= min(2, len(_numbers(figures)))]
     if distinct and _has_other_scale(rows, header, wording):
         return True
-    if not any(_are_known(row, known) or (may_stand_out and _stand_out(row, figures, known)) for row in distinct):
+    is_like_header = starts_page and any(_styles(row) == _styles(known) for row in distinct)
+    stands_out = may_stand_out and any(_stand_out(row, figures, known) for row in distinct)
+    if not (is_like_header or stands_out or any(_are_known(row, known) for row in distinct)):
         return False
     return not all(any(_repeats(row, other) for other in header) for row in rows[: max(naming) + 1] if row)
 
@@ -105,6 +80,11 @@ def is_bold_header(row: Row) -> bool:
     if len(row) < MIN_HEADERS or not all(cell.bold and not is_numeric(cell.text) for cell in row):
         return False
     return sum(cell.text[0].isalpha() for cell in row) >= MIN_HEADERS
+
+
+def are_units(rows: Sequence[Row], wording: Wording) -> bool:
+    """Whether some rows have only units after their first column, as the last rows of a header do."""
+    return all(cell.text == "%" or wording.is_unit(cell.text) for row in rows for cell in row if cell.column)
 
 
 def rows_above_figures(table: Table) -> list[Row]:

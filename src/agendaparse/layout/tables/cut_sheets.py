@@ -10,7 +10,7 @@ from itertools import pairwise
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.layout.tables.columns import Interval, extents_of, is_figure, is_numeric
-from agendaparse.layout.tables.continuity import filled, has_figure, header_fits, rows_above_figures
+from agendaparse.layout.tables.continuity import are_units, filled, has_figure, header_fits, rows_above_figures
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT
@@ -83,10 +83,7 @@ def _are_header_and_figures(above: Table, below: Table, wording: Wording) -> boo
     header, top = rows_above_figures(above), rows_above_figures(below)
     if not any(sum(cell.column > 0 for cell in row) >= MIN_COLUMNS - 1 for row in header):
         return False
-    if len(top) < len(below.rows):
-        return True
-    units = (cell.text for row in top for cell in row if cell.column)
-    return len(header) == len(above.rows) and all(text == "%" or wording.is_unit(text) for text in units)
+    return len(top) < len(below.rows) or (len(header) == len(above.rows) and are_units(top, wording))
 
 
 def _is_heading(block: Block) -> bool:

@@ -1,16 +1,18 @@
 """Join the grids of one table whose borders are interrupted by blank rows or by spacer columns, as in a spreadsheet."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import text_of
+from agendaparse.layout.tables.cells import fill_grid
 from agendaparse.layout.tables.columns import is_amount, runs_by_line, vertical_edges
-from agendaparse.layout.tables.continuity import Text, lacks_header
+from agendaparse.layout.tables.continuity import header_fits
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid, could_be_table, distinct_positions
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT, MAX_SPACER_WIDTH
+from agendaparse.layout.wording import Wording
 from agendaparse.utils.grouping import join_consecutive
 
 MIN_COLUMNS = 3  # in a table that continues below a blank row
@@ -18,14 +20,14 @@ MAX_HEADING_WORDS = 6  # between its parts
 SHARED_RULES = 0.8  # of the horizontal rules continue across a spacer column
 
 
-def join_grids(grids: list[RuledGrid], runs: Sequence[Run], page: int) -> list[RuledGrid]:
+def join_grids(grids: list[RuledGrid], runs: Sequence[Run], page: int, wording: Wording) -> list[RuledGrid]:
     """The grids of a page from top to bottom, with the parts of each table joined."""
     if len(grids) < 2 or not any(map(could_be_table, grids)):
         return grids
     grids = join_consecutive(grids, lambda left, right: _continues_beside(left, right, runs), _joined_beside)
     return join_consecutive(
         grids,
-        lambda above, below: _continues_below(above, below, runs, page),
+        lambda above, below: _continues_below(above, below, runs, page, wording),
         lambda above, below: _joined_below(above, below, runs),
     )
 
@@ -63,7 +65,7 @@ def _joined_beside(left: RuledGrid, right: RuledGrid) -> RuledGrid:
     return merged([left, right], [Edge(y, left.xs[-1], right.xs[0], False) for y in left.ys])
 
 
-def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], page: int) -> bool:
+def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], page: int, wording: Wording) -> bool:
     """Whether a grid has the columns of the one above and no header, with at most headings and totals between them."""
     if not 0 < below.ys[0] - above.ys[-1] <= MAX_BLANK_ROWS_HEIGHT or above.columns < MIN_COLUMNS:
         return False
@@ -74,10 +76,10 @@ def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], pa
         return False
     if _has_amount(header) and not _opens_later_page(above, runs, page):
         return False
-    inside = (run for line in _lines_in(below.box, runs) for run in line)
-    if not lacks_header(_texts(first), _texts(inside), _texts(header), in_one_sheet=False):
+    if not all(map(_could_be_row, _lines_in(_space_between(above, below), runs))):
         return False
-    return all(map(_could_be_row, _lines_in(_space_between(above, below), runs)))
+    upper, lower = (fill_grid(grid, runs, page).table for grid in (above, below))
+    return header_fits(upper, lower, wording, same_columns=False)
 
 
 def _opens_later_page(grid: RuledGrid, runs: Sequence[Run], page: int) -> bool:
@@ -120,10 +122,6 @@ def _first_row(grid: RuledGrid, runs: Sequence[Run]) -> list[Run]:
         if len({grid.region_at(run.box.mid_x, run.box.mid_y) for run in line}) > 1:
             return line
     return []
-
-
-def _texts(runs: Iterable[Run]) -> list[Text]:
-    return [Text(run.text, run.style.bold) for run in runs]
 
 
 def _has_amount(line: Sequence[Run]) -> bool:
