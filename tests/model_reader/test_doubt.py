@@ -6,6 +6,7 @@ import pytest
 from pikepdf import Pdf
 
 import agendaparse
+from agendaparse import api
 from tests.batch.samples import shared_engine
 from tests.display.private_papers import AGENDA, EXCLUDED, PUBLIC, SECRET, minutes, report
 from tests.model_reader.samples import Scripted
@@ -70,6 +71,11 @@ MARKED_AT_END = [
     *MORE,
     "Not for publication|The rent is a tenth of the takings each year.",
 ]
+BIDS = f"Appendix 1|Bids|The best bid was from {SECRET}."
+PLANS = ["Appendix 2|Plans|The plans are drawn to scale.", *MORE]
+CLOSING_REPORT = report_page(2, "Kiosk", "the tenant") + "|Appendix 1 is exempt from publication."
+CLOSED_LATER = [FRONT, f"Agenda Item 2|{BIDS}", *PLANS, CLOSING_REPORT]
+CLOSED_LATER_WITHOUT_ITEMS = [BIDS, *PLANS, CLOSING_REPORT.removeprefix("Agenda Item 2|")]
 
 
 @pytest.mark.parametrize(
@@ -79,6 +85,8 @@ MARKED_AT_END = [
         (MINUTES, "1", {PUBLIC}),
         (MINUTES, "2", set()),
         (MARKED_AT_END, "1", set()),
+        (CLOSED_LATER, "2", set()),
+        (CLOSED_LATER_WITHOUT_ITEMS, "1", set()),
     ],
 )
 def test_some_pages_are_as_private_as_in_their_file(tmp_path, content, pages, expected):
@@ -87,3 +95,12 @@ def test_some_pages_are_as_private_as_in_their_file(tmp_path, content, pages, ex
     shown = "".join(section.to_html() for section in pack.sections)
     assert {word for word in (PUBLIC, SECRET) if word in shown} == expected
     assert not any(SECRET in request.prompt for request in model.requests)
+
+
+@pytest.mark.parametrize("pages", ["1", "2"])
+def test_the_papers_of_later_items_are_not_all_read(monkeypatch, pages):
+    ends = []
+    read = api.read
+    monkeypatch.setattr(api, "read", lambda *given, **options: ends.append(options["pages"]) or read(*given, **options))
+    agendaparse.parse(pdf(*PACK, *MORE), pages=pages, ocr=False)
+    assert len(PACK) < max(ends[-1]) < len(PACK) + len(MORE)

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from agendaparse.document import DocumentLayout
 from agendaparse.matching.exempt.doubt import pages_of, withheld_sections
 from agendaparse.matching.exempt.excerpts import private_pages, with_flags_of
-from agendaparse.models import AgendaPack
+from agendaparse.models import AgendaPack, Section
 from agendaparse.pipeline.stages import run_stages
 
 if TYPE_CHECKING:
@@ -33,20 +33,34 @@ def parse_excerpt(
         parse: Parses the requested pages.
         lay_out_pages: Reads and lays out other pages of the file.
     """
-    whole = _parse_from_start(excerpt.pages[-1].number, lay_out_pages)
+    whole = _parse_from_start({page.number for page in excerpt.pages}, lay_out_pages)
     if reader is not None:
         private = {(whole.source.sha256, page) for page in private_pages(whole)}
         reader = replace(reader, withheld=reader.withheld | private | pages_of(whole, withheld_sections(whole)))
     return with_flags_of(parse(reader), whole)
 
 
-def _parse_from_start(last_page: int, lay_out_pages: Callable[[range], DocumentLayout]) -> AgendaPack:
-    """Parse a file from its start until the paper that has `last_page` has ended."""
+def _parse_from_start(pages: set[int], lay_out_pages: Callable[[range], DocumentLayout]) -> AgendaPack:
+    """Parse a file from its start until no later paper can close some pages."""
+    last_page = max(pages)
     end = last_page + max(PAGES_AHEAD, int(SHARE_AHEAD * last_page))
     while True:
         layout = lay_out_pages(range(1, end + 1))
         pack = run_stages(layout).pack
-        has_ended = any((section.first_page or 0) > last_page for section in pack.sections)
-        if has_ended or end >= layout.source.page_count:
+        if end >= layout.source.page_count or _has_passed(pack.sections, pages):
             return pack
         end *= 2
+
+
+def _has_passed(sections: Sequence[Section], pages: set[int]) -> bool:
+    """Whether the papers on some pages have ended, and so have the others of their items.
+
+    A report may follow the attachment that it closes. An attachment without an item may be that of any later report.
+    """
+    own = [section for section in sections if pages.intersection(section.pages)]
+    if any(section.kind in ("appendix", "other") and not section.agenda_item for section in own):
+        return False
+    last_page = max(pages)
+    later = [section for section in sections if (section.first_page or 0) > last_page]
+    items = {section.agenda_item for section in own} - {None}
+    return any(section.agenda_item not in (None, *items) for section in later) if items else bool(later)
