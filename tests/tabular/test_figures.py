@@ -77,6 +77,22 @@ def test_a_sentence_may_start_with_its_sum(text, label):
     assert [(figure.label, figure.year) for figure in pack_of(paragraph(text)).figures()] == [(label or text, None)]
 
 
+@pytest.mark.parametrize(
+    ("text", "page", "top", "is_exempt", "label"),
+    [
+        ("£1.5bn", 1, 100, False, "Reed Fencing"),
+        ("£1.5bn", 1, 112, False, "£1.5bn"),
+        ("£1.5bn", 2, 100, False, "£1.5bn"),
+        ("£1.5bn", 1, 100, True, "£1.5bn"),
+        ("Gate, £1.5bn", 1, 100, False, "Gate, £1.5bn"),
+    ],
+)
+def test_a_sum_without_words_is_labelled_by_those_on_its_line(text, page, top, is_exempt, label):
+    own = paragraph(text, where=[Where(page=1, bbox=(50, 100, 90, 110))])
+    other = paragraph("Reed Fencing", where=[Where(page=page, bbox=(120, top, 190, top + 10))], exempt=is_exempt)
+    assert [figure.label for figure in pack_of(own, other).figures()] == [label]
+
+
 def test_a_page_leaves_out_exempt_figures():
     figures = pack_of(paragraph("Piers cost £1."), paragraph("The bid is £2.", exempt=True)).figures()
     assert [figure.exempt for figure in figures] == [False, True]

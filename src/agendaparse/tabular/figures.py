@@ -1,5 +1,6 @@
 """List the sums of money in the full text of a pack. Nothing is stored, so results of any version have them."""
 
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
@@ -19,6 +20,9 @@ from agendaparse.runtime.collector import collector_paused
 from agendaparse.tabular.meeting_context import context_of_heading, context_of_pack
 
 MAX_SENTENCE_CHARS = 2000  # a longer text is a list without full stops, and each sum is labelled by its own clause
+MAX_BLOCKS_BESIDE = 3  # on each side of a sum, on its line
+
+_WORD = re.compile(r"[^\W\d_]{3}")  # unlike the "m" or "bn" of a sum
 
 
 class PrintedSum(NamedTuple):
@@ -78,7 +82,7 @@ def _in_passage(
 ) -> Iterator[BlockSums]:
     private_texts = {block.full_text for block in passage.blocks if block.exempt}
     above = ""
-    for block, headings in passage.with_headings():
+    for index, (block, headings) in enumerate(passage.with_headings()):
         table = captioned.get(id(block), block.table)
         lead_in = last_sentence(above) if table else ""
         above = block.text
@@ -91,9 +95,10 @@ def _in_passage(
         corner = table.columns[:1] if table else ()
         titles = (passage.item_title or passage.section.title, *headings[-1:], title, lead_in, *corner)
         context = "\n".join(dict.fromkeys(filter(None, titles)))
-        if is_wanted and not is_wanted(f"{context}\n{block.full_text}"):
+        beside = "" if table or _has_words(block) else _words_on_line(passage.blocks, index)
+        if is_wanted and not is_wanted(f"{context}\n{beside}\n{block.full_text}"):
             continue
-        if sums := list(_in_table(block, table, (lead_in, passage.item_title)) if table else _in_prose(block)):
+        if sums := list(_in_table(block, table, (lead_in, passage.item_title)) if table else _in_prose(block, beside)):
             yield BlockSums(passage, title, context, exempt, bool(table and table.from_picture), sums)
 
 
@@ -132,10 +137,34 @@ class FigureMaker:
         return self._citations[where]
 
 
-def _in_prose(block: SectionBlock) -> Iterator[PrintedSum]:
+def _in_prose(block: SectionBlock, beside: str) -> Iterator[PrintedSum]:
+    """The sums of a paragraph. If it has no words of its own, those `beside` it are their label."""
     start = len(block.full_text) - len(block.text)
     for offset, printed in sums_in_text(block.text, block.where):
-        yield printed._replace(where=_page_at(block, start + offset) or block.where)
+        where = _page_at(block, start + offset) or block.where
+        yield printed._replace(label=beside or printed.label, words=beside or printed.words, where=where)
+
+
+def _has_words(block: SectionBlock) -> bool:
+    return _WORD.search(block.text) is not None
+
+
+def _words_on_line(blocks: Sequence[SectionBlock], index: int) -> str:
+    """The words of the blocks that are level with one, as in a list of payments that was not read as a table."""
+    own = blocks[index]
+    near = blocks[max(index - MAX_BLOCKS_BESIDE, 0) : index + MAX_BLOCKS_BESIDE + 1]
+    level = (block for block in near if _has_words(block) and _are_level(own, block))
+    return SEPARATOR.join(block.text for block in level if own.exempt or not block.exempt)
+
+
+def _are_level(block: SectionBlock, other: SectionBlock) -> bool:
+    """Whether the middle of a block is at a height that another has on its page."""
+    if not block.where or not other.where:
+        return False
+    own, place = block.where[0], other.where[0]
+    if own.bbox is None or place.bbox is None or own.page != place.page:
+        return False
+    return place.bbox[1] < (own.bbox[1] + own.bbox[3]) / 2 < place.bbox[3]
 
 
 def sums_in_text(text: str, where: tuple[Where, ...] = ()) -> Iterator[tuple[int, PrintedSum]]:

@@ -18,6 +18,7 @@ LONG = "Licences for boats" + ", whatever their size" * 6
         ("Item|March 2032;Savings of 2030/31|5", "Savings of 2030/31 · March 2032", None),
         ("2029/30|Item|2030/31;(3,000)|Piers|5", "Piers · 2030/31", "2030/31"),
         ("Band|£;D|5", "Band D · £", None),
+        ("Band|Share|£;A|6/9|5", "Band A · 6/9 · £", None),
         ("No.|Item|VAT?|£;7|Piers|Y|5", "Piers · £", None),
         ("Item|Old|New;Piers|n/a|5", "Piers · New", None),
         ("Item|£;Piers|;Staff|4;Boats|;Fuel|5", "Fuel · £", None),

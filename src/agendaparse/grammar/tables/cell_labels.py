@@ -74,10 +74,13 @@ def _name(row: Sequence[str], start: int | None, headers: Sequence[str]) -> str:
         words = [(column, text) for column, text in worded if not read_amount(text)]
         cells = [(column, text) for column, text in before if not _is_formatted_amount(text)] or words
     names = [text for _, text in cells if MAX_CODE_CHARS < len(text) <= MAX_LABEL_CHARS]
-    if names or not cells:
+    if not cells or any(map(str.isalpha, "".join(names))):
         return SEPARATOR.join(names)
     column, text = cells[0]
-    return f"{headers[column]} {text}".lstrip() if len(text) <= MAX_CODE_CHARS and column < len(headers) else text
+    if len(text) > MAX_CODE_CHARS:
+        return SEPARATOR.join(names) or text
+    code = f"{headers[column]} {text}".lstrip() if column < len(headers) else text
+    return SEPARATOR.join((code, *names))  # "Band A · 6/9"
 
 
 def _is_formatted_amount(text: str) -> bool:
