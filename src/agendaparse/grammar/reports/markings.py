@@ -110,6 +110,7 @@ _NOT_A_TITLE = regex.compile(
     """,
     regex.IX,
 )
+_DEGREE = regex.compile(r"(?:part(?:ly|ially)?|fully|wholly) \s exempt [\s\d,&()-]*", regex.IX)
 _ACCESS_TO_PLACE = regex.compile(r"(?:public )?access\W*", regex.IGNORECASE)
 
 
@@ -198,6 +199,11 @@ def _is_answer(text: str) -> bool:
 def is_marking(text: str) -> bool:
     """Whether a text is worded like a marking, though it may be a label: "Private:"."""
     return bool(_MARKING.fullmatch(text)) or states_exemption(text)
+
+
+def classifies_entry(text: str) -> bool:
+    """Whether a text is what a forward plan prints beside a coming decision: "Part exempt 3"."""
+    return _DEGREE.fullmatch(text) is not None
 
 
 def marks_title(title: str) -> bool:

@@ -6,7 +6,14 @@ from itertools import pairwise
 from agendaparse.grammar.meetings.exclusions import heads_private_minutes
 from agendaparse.grammar.privacy.appendices import marks_only_appendices
 from agendaparse.grammar.privacy.marks import is_private_file, marks_file_name, marks_mail
-from agendaparse.grammar.reports.markings import TITLE_BLOCKS, TOP_BLOCKS, marks_margin, may_be_marked, read_markings
+from agendaparse.grammar.reports.markings import (
+    TITLE_BLOCKS,
+    TOP_BLOCKS,
+    classifies_entry,
+    marks_margin,
+    may_be_marked,
+    read_markings,
+)
 from agendaparse.matching.exempt.appendices import (
     appendix_notices,
     combined,
@@ -99,7 +106,8 @@ def _is_marked(section: Section, *, is_named: bool, is_public: bool) -> bool:
         return True
     if section.kind in FRONT_KINDS:  # no other mark counts, because an agenda also lists its exempt items
         return any(read_markings(lines_of(section.blocks[:TOP_BLOCKS])[:TOP_BLOCKS]))
-    if section.kind != "minutes" and has_marked_part(section.blocks):  # each minute has a flag of its own
+    blocks = [block for block in section.blocks if section.kind != "work_plan" or not classifies_entry(block.text)]
+    if section.kind != "minutes" and has_marked_part(blocks):  # each minute has a flag of its own
         return True
     return not is_public and (is_named or _opens_with_mark(section))
 
