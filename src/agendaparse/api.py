@@ -214,7 +214,7 @@ class FileParser:
         """Read several files by the rules alone, before a model sees any: an agenda may close another's item."""
         if len(files) == 1 and not (self.form is None and is_mail(files[0])):
             return frozenset()
-        from agendaparse.matching.exempt.doubt import pages_of, withheld_sections  # slow to import
+        from agendaparse.matching.exempt.withholding import pages_of, withheld_sections  # slow to import
 
         parser = replace(self, progress=None, parts=None)
         unreported = ParseProgress(None, len(files))

@@ -282,8 +282,7 @@ class Archive(Result):
         Raises:
             UsageError: There is nothing to search for, the kind is unknown, or an argument is too long.
         """
-        added = last_run(self.store) if since_run else None
-        filters = Filters(council, committee, *_period(since, until), kind, added, all_editions)
+        filters = Filters(council, committee, *_period(since, until), kind, self._added(since_run), all_editions)
         hits = self._searcher().search(words, filters, limit, progress)
         if not hits and not hits.more:
             self._check_names("paragraphs", council, committee)
@@ -327,8 +326,7 @@ class Archive(Result):
             UsageError: `year` is not a financial year, or the search is invalid.
         """
         year = checked_year(year)
-        added = last_run(self.store) if since_run else None
-        filters = Filters(council, committee, *_period(since, until), kind, added, all_editions)
+        filters = Filters(council, committee, *_period(since, until), kind, self._added(since_run), all_editions)
         hits = self._searcher().search(words, filters, None, progress, near=False)
         if not hits:
             self._check_names("paragraphs", council, committee)
@@ -337,6 +335,10 @@ class Archive(Result):
     def _check_names(self, table: str, council: str | None, committee: str | None = None) -> bool:
         """Warn, and return True, if no meeting and no row of a table has a name. A paper may have no meeting."""
         return warn_of_unknown_body([self.tables["all_meetings"], self.tables[table]], council, committee)
+
+    def _added(self, since_run: bool) -> dt.datetime | None:
+        """The earliest time at which a paper that is searched may have been added."""
+        return last_run(self.store) if since_run else None
 
     def _searcher(self) -> Searcher:
         return self._connections.for_thread("words", lambda: Searcher(self.tables))

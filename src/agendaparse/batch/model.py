@@ -21,7 +21,7 @@ from agendaparse.archive.query.withheld_papers import withheld_pages
 from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.batch.jobs import ANSWERS_FOLDER, AnswersNeeded, Waiting
-from agendaparse.matching.exempt.doubt import FilePage
+from agendaparse.matching.exempt.withholding import FilePage
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
 from agendaparse.model_reader.reader import ModelReader
 from agendaparse.model_reader.requests import HASH_CHARS, Request

@@ -1,4 +1,4 @@
-"""Tell a table of data from clauses that are set in a table.
+"""Distinguish a table of data from clauses that are set in a table.
 
 Such clauses may have references to the rest of their report beside them:
 

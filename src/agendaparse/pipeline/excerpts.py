@@ -7,8 +7,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from agendaparse.document import DocumentLayout
-from agendaparse.matching.exempt.doubt import pages_of, withheld_sections
 from agendaparse.matching.exempt.excerpts import private_pages, with_flags_of
+from agendaparse.matching.exempt.withholding import pages_of, withheld_sections
 from agendaparse.models import AgendaPack, Section
 from agendaparse.pipeline.stages import run_stages
 

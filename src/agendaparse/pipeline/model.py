@@ -15,7 +15,7 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.extractors.common.context import context_of
 from agendaparse.matching.exempt import with_exempt_flags
-from agendaparse.matching.exempt.doubt import FilePage, withheld_sections
+from agendaparse.matching.exempt.withholding import FilePage, withheld_sections
 from agendaparse.model_reader.confidential import exempt_entries, is_withheld
 from agendaparse.model_reader.earlier import Answers, stray_answers
 from agendaparse.model_reader.ground.paper import Reading, ground_paper
@@ -125,11 +125,11 @@ def _withheld_pages(rules: _Rules, elsewhere: Collection[FilePage]) -> set[int]:
     if None in given:
         return {page.number for page in rules.split.layout.pages}
     closed = possibly_closed_items(rules.unchecked.labelled.front.agenda)
-    doubtful = withheld_sections(rules.pack)
+    maybe_private = withheld_sections(rules.pack)
     pages = set(filter(None, given))
     for index, (paper, own) in enumerate(rules.papers()):
         item = rules.pack.item(number) if (number := own.sections[0].agenda_item) else None
-        if (item and (item.number, item.title) in closed) or is_withheld(own) or index in doubtful:
+        if (item and (item.number, item.title) in closed) or is_withheld(own) or index in maybe_private:
             pages.update(page.number for page in paper.pages)
     return pages
 

@@ -6,7 +6,7 @@ from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import stored_columns
-from agendaparse.matching.exempt.doubt import FilePage, may_be_closed, pages_of
+from agendaparse.matching.exempt.withholding import FilePage, may_be_closed, pages_of
 
 
 def withheld_pages(catalogue: Catalogue, pack: str) -> frozenset[FilePage]:
@@ -18,12 +18,12 @@ def withheld_pages(catalogue: Catalogue, pack: str) -> frozenset[FilePage]:
     withheld = [
         int(row["id"].rpartition("/")[2])
         for row in own
-        if exempt.has(row["id"]) or _is_doubtful(row, closed.get(row["meeting"], set()))
+        if exempt.has(row["id"]) or _may_be_private(row, closed.get(row["meeting"], set()))
     ]
     return pages_of(exempt.load_pack(pack), withheld) if withheld else frozenset()
 
 
-def _is_doubtful(section: Row, closed: set[str | None]) -> bool:
+def _may_be_private(section: Row, closed: set[str | None]) -> bool:
     item = section["item_id"]
     return bool(closed) and may_be_closed(section["kind"], is_linked=item is not None, is_closed=item in closed)
 

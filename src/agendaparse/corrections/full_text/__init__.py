@@ -106,7 +106,7 @@ class _TextChanges:
             self._replace([texts_of(self._places.blocks_of(found)), *self._places.copies_of(found)], name, read, value)
 
     def _replace(self, copies: Iterable[dict[Steps, str]], name: str, read: str, value: str) -> list[Replacement]:
-        """Mend the words in each copy, unless it has the new value already: the parser then chose the wrong words.
+        """Correct the words in each copy, unless it has the new value already: the parser then chose the wrong words.
 
         That says nothing of a title, whose words recur in the text below it.
         """

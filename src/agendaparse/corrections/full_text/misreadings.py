@@ -98,7 +98,7 @@ def replaced(text: str, replacements: Iterable[Replacement]) -> str:
 
 
 def _misreadings(old: Sequence[str], new: Sequence[str]) -> Iterator[_Edit]:
-    """The edits that mend words. There are none if the new value is another one altogether."""
+    """The edits that fix misread words. There are none if the new value is another one altogether."""
     matcher = SequenceMatcher(None, old, new, autojunk=False)
     if matcher.ratio() <= MIN_LIKENESS and not _look_alike(old, new):
         return

@@ -41,7 +41,7 @@ def _reshaped(blocks: Sequence[Found], table: Json, field: str, value: Any) -> d
 def find_row(blocks: Sequence[Found], rows: Sequence[Sequence[str]], index: int) -> tuple[Found, int] | None:
     """The table among some blocks that has one of a record's rows, and the index of the row in it.
 
-    Rows with the same texts are told apart by their order.
+    Rows with the same texts are distinguished by their order.
     """
     if index >= len(rows):
         return None

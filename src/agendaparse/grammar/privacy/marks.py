@@ -1,4 +1,4 @@
-"""Tell a mark from a subject, in any short text: a title, a heading, a footer, a file's name or an e-mail's subject.
+"""Detect a mark in any short text: a title, a heading, a footer, a file's name or an e-mail's subject.
 
 "Pier (Private)" and "Confidential Pay Review" have a mark. "Private Hire Fees" and "Exempt Accommodation" have none.
 """

@@ -150,7 +150,7 @@ function openRunningText(path) {
   const texts = read.map((value) => value?.name ?? value).filter((text) => typeof text === "string" && comparable(text));
   const isCopy = (paragraph) => texts.some((text) => textsOverlap(comparable(originalValue(paragraph)), comparable(text)));
   for (const paragraph of runningTextAround(path).filter((own) => !actionAt(own) && isCopy(own))) {
-    leaveOpen(paragraph, "Parsing mends here the words that you corrected, if they were misread.");
+    leaveOpen(paragraph, "If the words that you corrected were misread, parsing also corrects them here.");
   }
 }
 

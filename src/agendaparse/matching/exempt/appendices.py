@@ -30,8 +30,8 @@ class ExemptAppendices(NamedTuple):
 
     Attributes:
         labels: Those that they call exempt: "b" for "Appendix B".
-        is_marked: Whether a report is marked as exempt in part. Then an attachment that cannot be told from the exempt
-            one is exempt too.
+        is_marked: Whether a report is marked as exempt in part. Then an attachment that could be the exempt one is
+            exempt too.
     """
 
     labels: frozenset[str] = frozenset()

@@ -28,7 +28,7 @@ def read_picture(number: int, pixels: Pixels, dpi: int, models: Models) -> tuple
     """Read a picture in blue, green and red, which is on a PDF page.
 
     Returns:
-        The picture as a page, with a confidence of None if it has no word. Also a notice for each doubtful figure, and
+        The picture as a page, with a confidence of None if it has no word. Also a notice for each uncertain figure, and
             for each place that has ink but no text.
     """
     height, width = pixels.shape[:2]
@@ -60,7 +60,7 @@ def read_picture(number: int, pixels: Pixels, dpi: int, models: Models) -> tuple
     fills = fills_of(background, rules, dpi)  # without the text, as red digits are no red fill
     page.shapes = [*drawn_shapes(background, WHITE, rules, fills, dpi), *icons]
     page.confidence = round(mean_confidence(words), 1) if words else None
-    return page, list(_doubts(words, unread, icons, number, dpi))
+    return page, list(_notices(words, unread, icons, number, dpi))
 
 
 def _has_digit(word: Word) -> bool:
@@ -84,7 +84,7 @@ def _find_icons(pixels: Pixels, words: Sequence[Word], rules: Rules, dpi: int) -
     return find_icons(pixels, Components(ink), words, rules.cells, WHITE, dpi)
 
 
-def _doubts(
+def _notices(
     words: Sequence[Word], unread: Sequence[Rect], icons: Sequence[Shape], number: int, dpi: int
 ) -> Iterator[Notice]:
     for segment in unread:

@@ -47,7 +47,7 @@ def read_pictures(
         on_page: Called with each page when its last picture is done.
 
     Returns:
-        For each picture, the engine's confidence and doubts, or why it was not read.
+        For each picture, the engine's confidence and warnings, or why it was not read.
     """
     notices: list[Notice] = []
     last_boxes = {picture.page.number: picture.box for picture in pictures}
@@ -83,7 +83,7 @@ def _read(number: int, pixels: Pixels, dpi: int) -> tuple[Page, list[Notice]]:
 def _finish(picture: TextPicture, future: _Reading) -> Iterator[Notice]:
     page, box, content = picture
     try:
-        read, doubts = future.result()
+        read, warnings = future.result()
     except Exception as error:  # as for a page: a failure costs the picture, not the document
         reraise_interruption(error)
         logger.exception("OCR failed on a picture on PDF page %d", page.number)
@@ -98,7 +98,7 @@ def _finish(picture: TextPicture, future: _Reading) -> Iterator[Notice]:
         page.pictured_tables.append(box)
     message = f"A picture on PDF page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
     yield from with_warning(Notice("ocr-used", message, page.number, box), read.confidence)
-    yield from (replace(doubt, box=doubt.box and _moved(doubt.box, left, top)) for doubt in doubts)
+    yield from (replace(notice, box=notice.box and _moved(notice.box, left, top)) for notice in warnings)
 
 
 def _paste(picture: Page, page: Page, left: float, top: float) -> None:

@@ -47,7 +47,7 @@ def read_words(pixels: Pixels, darkness: Pixels, line: int, models: Models) -> l
 
 
 def _letters(pixels: Pixels, darkness: Pixels, models: Models) -> list[Letter]:
-    """Read a segment. If that is doubtful, try it in black on white with a margin, as its text may touch a rule."""
+    """Read a segment. If that is uncertain, try it in black on white with a margin, as its text may touch a rule."""
     first = models.read_line(pixels)
     if _confidence(first) >= RELIABLE_CONFIDENCE:
         return first

@@ -21,11 +21,11 @@ def withheld_sections(pack: AgendaPack) -> set[int]:
     listed = {number_key(number) for number in full_numbers(pack.agenda) if number}
     closed = _closed_by_minutes(pack, minutes)
 
-    def is_doubtful(section: Section) -> bool:
+    def may_be_private(section: Section) -> bool:
         key = number_key(section.agenda_item or "")
-        return may_be_closed(section.kind, is_linked=key in listed, is_closed=key in closed)
+        return has_closed_items and may_be_closed(section.kind, is_linked=key in listed, is_closed=key in closed)
 
-    return {index for index, own in enumerate(pack.sections) if own.exempt or (has_closed_items and is_doubtful(own))}
+    return {index for index, own in enumerate(pack.sections) if own.exempt or may_be_private(own)}
 
 
 def may_be_closed(kind: str, *, is_linked: bool, is_closed: bool) -> bool:
