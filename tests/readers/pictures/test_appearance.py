@@ -96,9 +96,11 @@ def shaded(*columns, rows=(0, -1)):
     return [("BACKGROUND", (column, rows[0]), (column, rows[1]), "#ccddee") for column in columns]
 
 
-QUARTERS = [["Harbour wall repairs", *["1,204"] * 8]] * 6
-SPACED = [["Harbour wall repairs", *["1,204", ""] * 4]] * 6
-PLAN = [["Harbour wall repairs", *["1,204", ""] * 4]] * 8
+RULED = [GRID, *WHITE_ON_NAVY]
+QUARTERS = [["A1", *["1,204"] * 8]] * 6
+SPACED = [["A1", *["1,204", ""] * 4]] * 6
+PLAN = [["A1", *["1,204", ""] * 4]] * 8
+NAMED_PLAN = [["Harbour wall repairs", *["1,204", ""] * 4]] * 8
 CENTRED_HEADERS = [
     ["", "Opening\nbudget\n2031", "New\ngrowth", "Savings\nagreed\nearlier"],
     ["Total", "239", "5", "(2)"],
@@ -112,11 +114,12 @@ CENTRED_HEADERS = [
         pytest.param(lambda: table(RENTS, GRID, *WHITE_ON_NAVY), id="white on navy"),
         pytest.param(lambda: table(RENTS, ON_THE_RIGHT, ("BACKGROUND", (0, 1), (-1, -1), "#ccddee")), id="shaded"),
         pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 3], ON_THE_RIGHT, widths=(55, 60)), id="narrow"),
-        pytest.param(lambda: table([["Band", "Charge"], ["D", "1,125.40"]], GRID, widths=(60, 70)), id="four cells"),
+        pytest.param(lambda: table([["Band", "Charge"], ["D", "1,125.40"]], *RULED, widths=(60, 70)), id="four cells"),
         pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], GRID, widths=(36, 40)), id="very narrow"),
         pytest.param(lambda: table(QUARTERS, *shaded(1, 3, 5, 7), widths=(90, *[40] * 8)), id="banded columns"),
         pytest.param(lambda: table(SPACED, *shaded(1, 3, 5, 7), widths=(90, *[44, 8] * 4)), id="narrow gutters"),
         pytest.param(lambda: table(PLAN, *shaded(1, 3, 5, 7, rows=(2, 3)), widths=(90, *[40] * 8)), id="a few fills"),
+        pytest.param(lambda: table(NAMED_PLAN, *shaded(1, 3, 5, 7), widths=(110, *[40] * 8)), id="names and gutters"),
         pytest.param(
             lambda: table(CENTRED_HEADERS, ("VALIGN", (0, 0), (-1, -1), "MIDDLE"), widths=(60, 42, 36, 42)),
             id="close headers and one row",
@@ -169,6 +172,10 @@ def test_the_stems_of_large_letters_make_no_columns(size):
             canvas.drawString(4, 56 - 23 * line, words)
 
     assert judged(drawn(250, 80, name)) != "table"
+
+
+def test_two_signatures_are_no_table():
+    assert judged(table([["Ann Ash", "Ben Elm"], ["Town Clerk", "Chair"]], widths=(110, 90))) is None
 
 
 def test_a_photograph_is_neither():

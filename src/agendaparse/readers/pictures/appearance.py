@@ -40,13 +40,16 @@ MAX_DRAWN_SHARE = 0.5  # the area of drawings, relative to that of the text
 MAX_SPACE = 0.8  # between two words of a cell, in heights
 MIN_ROW_TEXT_PX = 50  # the length of the text in a usual row; the labels of an axis are shorter
 MIN_TABLE_HEIGHT_SHARE = 0.22  # that is in rows with columns; a chart has those only under its plot
-MIN_CELLS = 4
+MIN_CELLS = 6
+MIN_RULED_CELLS = 4
+MIN_RULES = 3  # above the header, below it and below the last row
+MIN_RULE_SHARE = 0.9  # of the width of the text
 MIN_GRID = (3, 12)  # the columns and cells of a table that is sideways or beside a drawing
 MIN_WORD_ASPECT = 3
 USUAL_TEXT_PX = 12
 MIN_WORD_SHARE = 0.3  # of level text
 MIN_LARGE_TEXT_PX = 24
-MIN_TABLE_ASPECT = 12.5  # the width of a table in large type, in heights of its text; a logo is narrower
+MIN_TABLE_ASPECT = 12.5  # its width, in heights of its text; the letters of a logo are larger
 MIN_TABLE_SHARE = 0.4  # of the text that is in columns; the rest may be a title, headings and notes
 MIN_TEXT_HEIGHT_SHARE = 0.35
 MIN_TEXT_LINES = 3
@@ -54,6 +57,7 @@ MIN_TEXT_ASPECT = 6  # the length of a usual line of text, in heights; the lines
 MAX_SCALE_SHARE = 0.2
 MIN_BARS = 3
 MIN_BAR_PX = 12
+MAX_SCALE_TEXT_PX = 60
 MIN_COLUMN_GAP = 0.5  # between two columns of a chart, relative to their width
 MIN_COLUMN_HEIGHT_SHARE = 0.3  # of the rows; the others are its title, axis and key
 MIN_FILL_CONTRAST = 16  # of 255
@@ -88,10 +92,7 @@ def content_of(picture: Image) -> Content | None:
 def _is_table_in_large_type(picture: Image) -> bool:
     halved = picture.reduce(2)
     segments, drawings = _marks(halved) or ([], [])
-    height = _text_height(segments)
-    if height < MIN_LARGE_TEXT_PX / 2 or Box.around(segments).width < MIN_TABLE_ASPECT * height:
-        return False
-    return _level_content(halved, segments, drawings) == "table"
+    return _text_height(segments) >= MIN_LARGE_TEXT_PX / 2 and _level_content(halved, segments, drawings) == "table"
 
 
 def _word_share(segments: Sequence[Box]) -> float:
@@ -149,17 +150,33 @@ def _level_content(picture: Image, segments: Sequence[Box], drawings: Sequence[B
     if length < MIN_ROW_TEXT_PX or _has_axis(rows) or _has_bars(picture, rows) or _has_columns(picture, rows):
         return None
     extent = Box.around(segments)
-    if _is_table(rows, extent):
+    text_height = _text_height(segments)
+    if _is_table(picture, rows, extent, text_height):
         return "table"
-    is_text = len(rows) >= MIN_TEXT_LINES and length >= MIN_TEXT_ASPECT * _text_height(segments)
+    is_text = len(rows) >= MIN_TEXT_LINES and length >= MIN_TEXT_ASPECT * text_height
     return "text" if is_text and _height(rows) >= MIN_TEXT_HEIGHT_SHARE * extent.height else None
 
 
-def _is_table(rows: Sequence[Sequence[Box]], extent: Box) -> bool:
+def _is_table(picture: Image, rows: Sequence[Sequence[Box]], extent: Box, text_height: float) -> bool:
+    """Whether most text is in columns. So is that of a logo or two signatures, so a small table needs rules."""
     in_columns = list(_rows_in_columns(rows))
     cells = list(chain.from_iterable(in_columns))
     is_most = _area(cells) >= MIN_TABLE_SHARE * _area(chain.from_iterable(rows))
-    return len(cells) >= MIN_CELLS and is_most and _height(in_columns) >= MIN_TABLE_HEIGHT_SHARE * extent.height
+    if not is_most or _height(in_columns) < MIN_TABLE_HEIGHT_SHARE * extent.height:
+        return False
+    if len(cells) >= MIN_CELLS and extent.width >= MIN_TABLE_ASPECT * text_height:
+        return True
+    return len(cells) >= MIN_RULED_CELLS and _count_rules(picture, extent) >= MIN_RULES
+
+
+def _count_rules(picture: Image, extent: Box) -> int:
+    """The horizontal lines, and edges of fills, that are as wide as some text."""
+    from PIL import ImageChops  # slow to import
+
+    part = picture.crop((int(extent.x0), 0, int(extent.x1), picture.height))
+    steps = _above(ImageChops.difference(part, ImageChops.offset(part, 0, 1)), MIN_CONTRAST // 2)
+    shares = steps.reduce((part.width, 1)).tobytes()
+    return len(_stretches([share >= MIN_RULE_SHARE * 255 for share in shares], RULE_GAP_PX))
 
 
 def _text_height(segments: Sequence[Box]) -> float:
@@ -267,10 +284,14 @@ def _has_bars(picture: Image, rows: Sequence[Sequence[Box]]) -> bool:
 
 
 def _has_columns(picture: Image, rows: Sequence[Sequence[Box]]) -> bool:
-    """Whether fills run down past many rows with wide, empty paper between them, as in a column chart with labels."""
+    """Whether fills run down past many rows with wide, empty paper between them, as in a column chart with labels.
+
+    Shaded columns of a table may do that too, but its rows have names, where a chart has the numbers of its scale.
+    """
     background = background_level(picture)
-    crossed = sum(_count_columns(picture, upper, lower, background) >= MIN_BARS for upper, lower in pairwise(rows))
-    return crossed >= MIN_COLUMN_HEIGHT_SHARE * len(rows)
+    crossed = [pair for pair in pairwise(rows) if _count_columns(picture, *pair, background) >= MIN_BARS]
+    has_names = any(upper[0].width > MAX_SCALE_TEXT_PX for upper, _ in crossed)
+    return len(crossed) >= MIN_COLUMN_HEIGHT_SHARE * len(rows) and not has_names
 
 
 def _count_columns(picture: Image, upper: Sequence[Box], lower: Sequence[Box], background: int) -> int:
