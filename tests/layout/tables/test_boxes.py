@@ -69,8 +69,13 @@ def test_the_prose_in_a_box_without_tags_is_not_part_of_its_table():
 
 @pytest.mark.parametrize(
     ("lines_above", "rows"),
-    [([PROSE], FEES), (WRAPPED, [FEES[1], *FEES[1:]]), (WRAPPED, [FEES[0], *[["Inner", "Yes", "No"]] * 2])],
-    ids=["a title of one line", "a note on a later page of a schedule", "a form without figures"],
+    [
+        ([PROSE], FEES),
+        (WRAPPED, [FEES[1], *FEES[1:]]),
+        (WRAPPED, [["Dinghy", "Free", "Free"], *FEES[1:]]),
+        (WRAPPED, [FEES[0], *[["Inner", "Yes", "No"]] * 2]),
+    ],
+    ids=["a title of one line", "a note above figures", "a note above a row of words", "a form without figures"],
 )
 def test_a_note_across_a_table_without_tags_stays_in_it(lines_above, rows):
     assert [type(item) for item in untagged_box(lines_above, rows)] == [Table]

@@ -64,9 +64,17 @@ def test_plain_names_in_bold_are_a_header_at_the_top_of_a_page():
     assert on_two_pages(FIRST, f"*Market|Resident|Visitor\n{ROWS}")[1][0] == "Market|Resident|Visitor"
 
 
-@pytest.mark.parametrize(("top", "count"), [("Market|Resident|Visitor", 2), ("Tolls|On request|On request", 1)])
-def test_plain_names_are_a_header_at_the_top_of_a_page_if_the_last_header_was_plain(top, count):
-    assert len(on_two_pages(FIRST.removeprefix("*"), f"{top}\n{ROWS}")) == count
+@pytest.mark.parametrize("top", ["Swim|Free|Half price", "Tolls|Not set|Varies"])
+def test_words_at_the_top_of_a_page_are_a_row_even_if_the_header_is_plain(top):
+    assert len(on_two_pages(FIRST.removeprefix("*"), f"{top}\n{ROWS}")) == 1
+
+
+def test_a_bold_header_alone_does_not_continue_a_grid_of_words():
+    sheet = "*Name|Role|Ward\nAnn Roe|Chair|North\n\n*Task|Owner|Due"
+    assert tables_of(parse_sheet(sheet, WIDTHS[:3], "borders", tagged=False))[0] == [
+        "Name|Role|Ward",
+        "Ann Roe|Chair|North",
+    ]
 
 
 def test_rows_of_words_continue_a_grid_with_a_bold_header_after_a_blank_row():

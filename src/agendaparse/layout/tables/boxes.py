@@ -10,6 +10,7 @@ from agendaparse.document.side_references import reference_cells
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.tables.cell_paragraphs import Paragraphs, is_whole_paragraph, restore_paragraphs
 from agendaparse.layout.tables.columns import is_figure
+from agendaparse.layout.tables.header_rows import MIN_HEADERS
 
 MIN_PROSE_WORDS = 15  # a shorter sentence across a table is its title or a note
 MIN_ROWS_OF_FIGURES = 2
@@ -59,7 +60,12 @@ def _sentences(rows: _Rows) -> list[Block]:
 
 def _starts_with_prose(stretches: Sequence[_Rows], first_sentences: Sequence[Block]) -> bool:
     """Whether a paragraph is above the header. Without tags, one among rows of figures is only a note on them."""
-    return len(stretches) > 1 and any(map(_is_wrapped, first_sentences)) and not _has_figure(stretches[1][0])
+    return len(stretches) > 1 and any(map(_is_wrapped, first_sentences)) and _may_be_header(stretches[1][0])
+
+
+def _may_be_header(row: Sequence[Cell]) -> bool:
+    """Whether a row has several different names, unlike a group's heading or "Dinghy | Free | Free"."""
+    return len({cell.text for cell in filled_cells(row)}) >= MIN_HEADERS and not _has_figure(row)
 
 
 def _is_wrapped(block: Block) -> bool:

@@ -1,7 +1,7 @@
 """Whether rows belong under the header above them.
 
-`header_fits` decides for two parts, whether a page's end, blank rows or tags separate them. `is_new_header` is its test
-of a header, which also finds one among the rows of a single part.
+`header_fits` decides for two tables, whether a page's end, blank rows or tags separate them. `is_new_header` is its
+test of a header, which also finds one among the rows of a single table, such as the joined blocks of a sheet.
 """
 
 import re
@@ -37,7 +37,7 @@ def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: b
         return same_columns
     is_only_header = len(header) == len(above.rows)
     if len(top) == len(below.rows):  # without figures, only its style shows a header
-        needs_header = count_header_rows(above) > 0 and not count_header_rows(below)
+        needs_header = count_header_rows(above) > 0 and not (count_header_rows(below) or is_bold_header(top[0]))
         return same_columns or needs_header or are_units(top, wording)
     figures = filled(below.rows[len(top)])
     if same_columns:
@@ -54,8 +54,7 @@ def is_new_header(
     """Whether the rows above some figures are another header than the table's own, and not data or a repeat of it.
 
     Such a header shares names with the table's, gives their figures another scale, or stands out. In the middle of a
-    page, a row that stands out may be a record in bold, so it must also name a year or a unit above a number. At the
-    top of a page, it is enough that it has the style of the table's header, even if that is plain.
+    page, a row that stands out may be a record in bold, so it must also name a year or a unit above a number.
     """
     naming = {n: names for n, row in enumerate(rows) if _are_above_most(names := _names(row, wording), figures)}
     if not naming:
@@ -68,9 +67,7 @@ def is_new_header(
     distinct = [names for names in candidates if len({cell.text for cell in names}) >= min(2, len(_numbers(figures)))]
     if distinct and _has_other_scale(rows, header, wording):
         return True
-    is_like_header = starts_page and any(_styles(row) == _styles(known) for row in distinct)
-    stands_out = may_stand_out and any(_stand_out(row, figures, known) for row in distinct)
-    if not (is_like_header or stands_out or any(_are_known(row, known) for row in distinct)):
+    if not any(_are_known(row, known) or (may_stand_out and _stand_out(row, figures, known)) for row in distinct):
         return False
     return not all(any(_repeats(row, other) for other in header) for row in rows[: max(naming) + 1] if row)
 
