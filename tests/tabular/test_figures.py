@@ -93,6 +93,26 @@ def test_a_sum_without_words_is_labelled_by_those_on_its_line(text, page, top, i
     assert [figure.label for figure in pack_of(own, other).figures()] == [label]
 
 
+@pytest.mark.parametrize(
+    ("others", "label"),
+    [
+        ([("Reed Fencing", 110)], "Reed Fencing"),
+        ([("Reed Fencing", 160)], "£40"),
+        ([("Rent", 110), ("£9", 110)], "£40"),
+    ],
+    ids=["one line", "a paragraph of another column", "two sums"],
+)
+def test_only_words_that_are_plainly_a_sums_own_label_it(others, label):
+    blocks = (paragraph(text, where=[Where(page=1, bbox=(0, 100, 9, end))]) for text, end in [("£40", 110), *others])
+    assert pack_of(*blocks).figures()[0].label == label
+
+
+@pytest.mark.needs("archive")
+def test_a_sum_is_found_by_the_words_on_its_line():
+    blocks = (paragraph(text, where=[Where(page=1, bbox=(0, 100, 9, 110))]) for text in ("Reed Fencing", "£40"))
+    assert [figure.pounds for figure in pack_of(*blocks).figures("fencing")] == [40]
+
+
 def test_a_page_leaves_out_exempt_figures():
     figures = pack_of(paragraph("Piers cost £1."), paragraph("The bid is £2.", exempt=True)).figures()
     assert [figure.exempt for figure in figures] == [False, True]

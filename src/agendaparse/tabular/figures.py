@@ -150,21 +150,25 @@ def _has_words(block: SectionBlock) -> bool:
 
 
 def _words_on_line(blocks: Sequence[SectionBlock], index: int) -> str:
-    """The words of the blocks that are level with one, as in a list of payments that was not read as a table."""
+    """The words on the line of a sum, as in a list of payments that was not read as a table; none if it has two."""
     own = blocks[index]
-    near = blocks[max(index - MAX_BLOCKS_BESIDE, 0) : index + MAX_BLOCKS_BESIDE + 1]
-    level = (block for block in near if _has_words(block) and _are_level(own, block))
-    return SEPARATOR.join(block.text for block in level if own.exempt or not block.exempt)
+    near = (*blocks[max(index - MAX_BLOCKS_BESIDE, 0) : index], *blocks[index + 1 : index + 1 + MAX_BLOCKS_BESIDE])
+    level = [block for block in near if _are_level(own, block)]
+    if any(may_have_sum(block.text) for block in level):
+        return ""
+    return SEPARATOR.join(block.text for block in level if _has_words(block) and (own.exempt or not block.exempt))
 
 
 def _are_level(block: SectionBlock, other: SectionBlock) -> bool:
-    """Whether the middle of a block is at a height that another has on its page."""
+    """Whether two blocks start and end at about the same heights of a page, unlike those of two columns."""
     if not block.where or not other.where:
         return False
     own, place = block.where[0], other.where[0]
     if own.bbox is None or place.bbox is None or own.page != place.page:
         return False
-    return place.bbox[1] < (own.bbox[1] + own.bbox[3]) / 2 < place.bbox[3]
+    _, top, _, bottom = own.bbox
+    _, other_top, _, other_bottom = place.bbox
+    return max(abs(top - other_top), abs(bottom - other_bottom)) < (bottom - top) / 2
 
 
 def sums_in_text(text: str, where: tuple[Where, ...] = ()) -> Iterator[tuple[int, PrintedSum]]:

@@ -74,13 +74,16 @@ def _name(row: Sequence[str], start: int | None, headers: Sequence[str]) -> str:
         words = [(column, text) for column, text in worded if not read_amount(text)]
         cells = [(column, text) for column, text in before if not _is_formatted_amount(text)] or words
     names = [text for _, text in cells if MAX_CODE_CHARS < len(text) <= MAX_LABEL_CHARS]
-    if not cells or any(map(str.isalpha, "".join(names))):
+    if cells and cells[0][0] == 0 and len(row[0]) <= MAX_CODE_CHARS and not any(map(str.isalpha, "".join(names))):
+        names.insert(0, _with_header(*cells[0], headers))  # "Band A", before its share "6/9"
+    if names or not cells:
         return SEPARATOR.join(names)
-    column, text = cells[0]
-    if len(text) > MAX_CODE_CHARS:
-        return SEPARATOR.join(names) or text
-    code = f"{headers[column]} {text}".lstrip() if column < len(headers) else text
-    return SEPARATOR.join((code, *names))  # "Band A · 6/9"
+    return _with_header(*cells[0], headers)
+
+
+def _with_header(column: int, text: str, headers: Sequence[str]) -> str:
+    """A text, after its header if it is only a code."""
+    return f"{headers[column]} {text}".lstrip() if len(text) <= MAX_CODE_CHARS and column < len(headers) else text
 
 
 def _is_formatted_amount(text: str) -> bool:
