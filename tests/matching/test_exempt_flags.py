@@ -58,6 +58,7 @@ SECTIONS = {
     "a report on such minutes": ([section("report", "Minutes of the closed session: who may read them")], {}, ""),
     "stamped": ([section("report", watermark=STAMP)], OPEN_REPORT, "0"),
     "a plan's page starts with a flag": ([section("work_plan", *TEXT, 2, "Part exempt", *TEXT)], {}, ""),
+    "or with a flag and its ground": ([section("work_plan", *TEXT, 2, "Part-exempt (para 3)", *TEXT)], {}, ""),
     "a report's page starts with that flag": ([section("report", *TEXT, 2, "Part exempt", *TEXT)], {}, "0"),
     "a plan's page is marked": ([section("work_plan", *TEXT, 2, MARK, *TEXT)], {}, "0"),
     "a later page is marked": ([section("report", *TEXT, 2, MARK, *TEXT)], OPEN_REPORT, "0"),

@@ -74,7 +74,7 @@ MARKED_AT_END = [
 BIDS = f"Appendix 1|Bids|The best bid was from {SECRET}."
 PLANS = ["Appendix 2|Plans|The plans are drawn to scale.", *MORE]
 CLOSING_REPORT = report_page(2, "Kiosk", "the tenant") + "|Appendix 1 is exempt from publication."
-CLOSED_LATER = [FRONT, f"Agenda Item 2|{BIDS}", *PLANS, CLOSING_REPORT]
+CLOSED_LATER = [FRONT, f"Agenda Item 2|{BIDS}", report_page(4, "Slipway", "the club"), *PLANS, CLOSING_REPORT]
 CLOSED_LATER_WITHOUT_ITEMS = [BIDS, *PLANS, CLOSING_REPORT.removeprefix("Agenda Item 2|")]
 
 
@@ -86,6 +86,7 @@ CLOSED_LATER_WITHOUT_ITEMS = [BIDS, *PLANS, CLOSING_REPORT.removeprefix("Agenda 
         (MINUTES, "2", set()),
         (MARKED_AT_END, "1", set()),
         (CLOSED_LATER, "2", set()),
+        ([PACK[2], *MORE, PACK[1], FRONT], "1", set()),
         (CLOSED_LATER_WITHOUT_ITEMS, "1", set()),
     ],
 )

@@ -10,6 +10,7 @@ from agendaparse.document import DocumentLayout
 from agendaparse.matching.exempt.excerpts import private_pages, with_flags_of
 from agendaparse.matching.exempt.withholding import pages_of, withheld_sections
 from agendaparse.models import AgendaPack, Section
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.stages import run_stages
 
 if TYPE_CHECKING:
@@ -41,26 +42,24 @@ def parse_excerpt(
 
 
 def _parse_from_start(pages: set[int], lay_out_pages: Callable[[range], DocumentLayout]) -> AgendaPack:
-    """Parse a file from its start until no later paper can close some pages."""
+    """Parse a file from its start, for as long as what follows could close the requested pages."""
     last_page = max(pages)
     end = last_page + max(PAGES_AHEAD, int(SHARE_AHEAD * last_page))
     while True:
         layout = lay_out_pages(range(1, end + 1))
         pack = run_stages(layout).pack
-        if end >= layout.source.page_count or _has_passed(pack.sections, pages):
+        if end >= layout.source.page_count:
             return pack
-        end *= 2
+        if _depends_on_later_papers(pack.sections, pages):
+            end = layout.source.page_count
+        elif any((section.first_page or 0) > last_page for section in pack.sections):
+            return pack
+        else:
+            end *= 2
 
 
-def _has_passed(sections: Sequence[Section], pages: set[int]) -> bool:
-    """Whether the papers on some pages have ended, and so have the others of their items.
-
-    A report may follow the attachment that it closes. An attachment without an item may be that of any later report.
-    """
-    own = [section for section in sections if pages.intersection(section.pages)]
-    if any(section.kind in ("appendix", "other") and not section.agenda_item for section in own):
-        return False
-    last_page = max(pages)
-    later = [section for section in sections if (section.first_page or 0) > last_page]
-    items = {section.agenda_item for section in own} - {None}
-    return any(section.agenda_item not in (None, *items) for section in later) if items else bool(later)
+def _depends_on_later_papers(sections: Sequence[Section], pages: set[int]) -> bool:
+    """Whether the agenda may be still to come, or an attachment is requested, which any later report may close."""
+    has_agenda = any(section.kind in FRONT_KINDS for section in sections)
+    kinds = {section.kind for section in sections if pages.intersection(section.pages)}
+    return not has_agenda or not kinds.isdisjoint(("appendix", "other"))

@@ -110,7 +110,9 @@ _NOT_A_TITLE = regex.compile(
     """,
     regex.IX,
 )
-_DEGREE = regex.compile(r"(?:part(?:ly|ially)?|fully|wholly) \s exempt [\s\d,&()-]*", regex.IX)
+_DEGREE = regex.compile(
+    r"(?:part(?:ly|ially)?|fully|wholly) [\s-] exempt (?: [\s\d,.&()–-] | para(?:graph)?s? )*", regex.IX
+)
 _ACCESS_TO_PLACE = regex.compile(r"(?:public )?access\W*", regex.IGNORECASE)
 
 
