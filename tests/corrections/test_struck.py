@@ -3,6 +3,8 @@
 import pytest
 
 from agendaparse.corrections import Change, correct
+from agendaparse.corrections.find import Found
+from agendaparse.corrections.struck import find_struck
 from agendaparse.models import AgendaPack
 from tests.corrections.places import at, codes
 
@@ -132,3 +134,14 @@ def test_a_table_with_another_title_is_identified_by_its_box(place, left, code):
 def test_a_table_without_a_box_is_identified_by_its_title():
     pack = pack_with({"tables": [{"title": "Fees", "rows": [["Hall", "£9"]]}]})
     assert codes(correct(pack, [strike("items[0].tables[0]", {"title": "Next steps"})])) == ["agreed"]
+
+
+@pytest.mark.parametrize(("top", "match"), [(160, "changed"), (300, "same")], ids=["its second half", "another table"])
+def test_a_struck_table_that_is_now_two_gets_a_warning(top, match):
+    def table(index, columns, top, bottom):
+        where = [{"page": 1, "bbox": [50, top, 500, bottom]}]
+        return Found(("reports", 0, "tables", index), {"columns": columns, "where": where})
+
+    first = table(0, ["Berth", "Fee"], 100, 150)
+    known = [first, table(1, ["Stall", "Rent"], top, top + 40)]
+    assert find_struck(known, table(0, ["Berth", "Fee"], 100, 200)) == (match, first)

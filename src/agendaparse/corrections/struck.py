@@ -41,7 +41,8 @@ def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]
     if any(_may_be_repaired(found, sought) for found in changed):
         return "uncertain", None
     if same:
-        return "same" if _is_unchanged(same, sought) else "changed", same
+        is_same = _is_unchanged(same, sought) and not _is_part_of_table(same, nearby, sought)
+        return "same" if is_same else "changed", same
     moved = [found for found in known if _has_moved(found, sought)]
     candidates = changed or [found for found in moved if not _are_positioned(found, sought)]
     if len(candidates) == 1:
@@ -65,6 +66,11 @@ def _is_unchanged(found: Found, sought: Found) -> bool:
     main_fields = _APPLICATION_FIELDS if "applications" in sought.steps else ()
     has_gained = any(found.record.get(name) and not sought.record.get(name) for name in main_fields)
     return not has_gained and similarity(sought.record, found.record) == 1.0
+
+
+def _is_part_of_table(found: Found, nearby: list[Found], sought: Found) -> bool:
+    """Whether a struck table may now be several. Only the first has the saved header, so the others would stay."""
+    return "tables" in sought.steps and _are_positioned(found, sought) and len(nearby) > 1
 
 
 def _names_another_person(found: Found, sought: Found) -> bool:
