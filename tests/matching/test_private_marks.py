@@ -27,6 +27,7 @@ MARKS = [
     "Closed Session",
     "Press and Public Excluded",
     "Not for Publication",
+    "Not for Release to the Public",
     "Non-Public",
     "Closed to the Press and Public",
     "Confidential Pay Review",

@@ -21,7 +21,8 @@ NOT_PUBLIC = f"(?:{any_of((*_CONFIDENTIAL_WORDS, *_EVERYDAY_WORDS))})"
 PRIVATE = f"(?:{any_of(PRIVATE_WORDS)})"
 
 NOT_FOR_PUBLICATION = r"""
-    (?: not \s for \s (?: publication | public \s (?:release|circulation|disclosure) )
+    (?: not \s for \s (?: publication | public \s (?:release|circulation|disclosure)
+                       | (?:release|circulation|disclosure) \s to \s (?:the\s)? (?:press|public) )
       | (?:ddim|nid) \s i.?w \s [gc]yhoeddi )
 """
 _PUBLIC = r"(?:the\s)? (?:(?:press|public)\s(?:and|&)\s)? (?:press|public)"
