@@ -12,12 +12,12 @@ import re
 import shutil
 import statistics
 import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
 from itertools import count, islice
 from pathlib import Path
 
 import agendaparse
-from agendaparse.archive.reader import Archive
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import new_chunk
 from agendaparse.archive.writing.writer import write_chunk
@@ -29,6 +29,7 @@ from tools.builders.archive import store_pack
 from tools.folders import REAL_PAPERS
 
 QUERIES = REAL_PAPERS / "search/queries.jsonl"
+SUMS = ("band d", "net budget", "precept", "savings", "grass cutting")  # queries for figures
 YEAR = re.compile(r'(?<=")\d{4}(?=-\d\d-\d\d")')
 
 
@@ -58,9 +59,9 @@ def build(folder: Path, collections: Sequence[str], pages: int) -> None:
         write_chunk(store, new_chunk(), chunk)
 
 
-def timed(archive: Archive, words: str) -> float:
+def timed(query: Callable[[str], object], words: str) -> float:
     start = time.process_time()
-    archive.search(words)
+    query(words)
     return time.process_time() - start
 
 
@@ -78,13 +79,17 @@ def main() -> None:
             build(folder, sorted({case["papers"] for case in cases}), pages)
         shutil.rmtree(folder / "cache", ignore_errors=True)
         with agendaparse.open_archive(folder) as archive:
-            indexing = timed(archive, '"qqq"')
-            common = statistics.median(timed(archive, "council") for _ in range(3))
-            times = [timed(archive, case["query"]) for case in cases]
+            indexing = timed(archive.search, '"qqq"')
+            common = statistics.median(timed(archive.search, "council") for _ in range(3))
+            times = [timed(archive.search, case["query"]) for case in cases]
+            searches = sum(timed(archive.search, words) for words in SUMS)
+            figures = sum(timed(archive.figures, words) for words in SUMS)
+            best_figures = sum(timed(partial(archive.figures, limit=20), words) for words in SUMS)
         size = sum(file.stat().st_size for file in (folder / "cache").iterdir())
         print(
             f"{pages:,} pages: index of {size / 1e6:.1f} MB in {indexing:.1f} s; 'council' {common:.2f} s; "
-            f"median query {statistics.median(times):.2f} s, slowest {max(times):.2f} s"
+            f"median query {statistics.median(times):.2f} s, slowest {max(times):.2f} s; "
+            f"figures take {figures / searches:.1f} searches, or {best_figures / searches:.1f} with limit=20"
         )
 
 
