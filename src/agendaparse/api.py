@@ -83,7 +83,7 @@ def parse(
         ocr: Whether to read scanned pages by OCR: "auto" (if it is installed), True (fail if it is not) or False.
             True also reads again a scan that already has text.
         pages: The PDF pages to read, counted from 1: text such as "1-3,7", "10-end" or "all", one number, a list or a
-            `range`. The default is all pages. Earlier pages are still read, without OCR, to know what is private.
+            `range`. The default is all pages. Other pages are still read, without OCR, to know what is private.
         progress: Called with the number of pages done and the total, which are equal only when the parse has finished.
             A file that is not a PDF counts as one page.
         form: The file format, if it should not be detected from the content: "pdf", "docx", "doc", "rtf", "odt",
