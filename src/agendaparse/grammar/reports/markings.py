@@ -106,7 +106,7 @@ _NOT_A_TITLE = regex.compile(
     rf"""
       ^\W*\d | [.?]$ | :\s* (?!{CONFIDENTIAL}) \w+ $                    # a numbered item, a sentence, "Road: Private"
     | ^{PRIVATE_SESSION}$ | \b(?:items?|business|matters?|exclusion)\b  # the heading of what an open paper only lists
-    | \b(?:open|(?<!non-|closed\ to\ .{{0,16}})public(?![\ -]excluded)|from\ call.in)\b
+    | \b(?:open|(?<!non-|(?:closed\ to|not\ for)\ .{{0,26}})public(?![\ -]excluded)|from\ call.in)\b
     """,
     regex.IX,
 )
