@@ -10,6 +10,8 @@ from agendaparse.matching.papers import MeetingName
 from tests.archive.papers import archive_of, minutes
 from tests.batch.archives import assert_same
 
+pytestmark = pytest.mark.extended  # each case builds several archives
+
 HARNWELL = "Harnwell Parish Council"
 GROUPED = "Harnwell with Ambry Parish Council"
 NEIGHBOUR = "Sedgeby Parish Council"

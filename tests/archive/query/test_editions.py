@@ -7,6 +7,8 @@ from agendaparse.batch.progress import Progress
 from tests.batch.samples import shared_engine
 from tests.cli.commands import run
 
+pytestmark = pytest.mark.extended  # each case builds several archives
+
 MINUTES = """# Ambry Town Council
 
 Minutes of the meeting of the Council held on 6 May 2031
