@@ -96,7 +96,7 @@ def shaded(*columns, rows=(0, -1)):
     return [("BACKGROUND", (column, rows[0]), (column, rows[1]), "#ccddee") for column in columns]
 
 
-RULED = [GRID, *WHITE_ON_NAVY]
+ONE_CHARGE = [["Band", "Charge"], ["D", "1,125.40"]]
 QUARTERS = [["A1", *["1,204"] * 8]] * 6
 SPACED = [["A1", *["1,204", ""] * 4]] * 6
 PLAN = [["A1", *["1,204", ""] * 4]] * 8
@@ -114,7 +114,8 @@ CENTRED_HEADERS = [
         pytest.param(lambda: table(RENTS, GRID, *WHITE_ON_NAVY), id="white on navy"),
         pytest.param(lambda: table(RENTS, ON_THE_RIGHT, ("BACKGROUND", (0, 1), (-1, -1), "#ccddee")), id="shaded"),
         pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 3], ON_THE_RIGHT, widths=(55, 60)), id="narrow"),
-        pytest.param(lambda: table([["Band", "Charge"], ["D", "1,125.40"]], *RULED, widths=(60, 70)), id="four cells"),
+        pytest.param(lambda: table(ONE_CHARGE, GRID, widths=(60, 70)), id="four cells"),
+        pytest.param(lambda: table(ONE_CHARGE, GRID, *WHITE_ON_NAVY, widths=(60, 70)), id="four cells, two filled"),
         pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], GRID, widths=(36, 40)), id="very narrow"),
         pytest.param(lambda: table(QUARTERS, *shaded(1, 3, 5, 7), widths=(90, *[40] * 8)), id="banded columns"),
         pytest.param(lambda: table(SPACED, *shaded(1, 3, 5, 7), widths=(90, *[44, 8] * 4)), id="narrow gutters"),
