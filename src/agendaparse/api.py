@@ -32,6 +32,7 @@ from agendaparse.readers import Engine, Form, Ocr, Tables, is_pdf, read
 from agendaparse.readers.html.web_archive import encode_text
 from agendaparse.readers.kept_documents import read_once
 from agendaparse.readers.mail import is_mail
+from agendaparse.readers.scan.readings import remembering_readings
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.runtime.arguments import checks_types
@@ -83,7 +84,7 @@ def parse(
         ocr: Whether to read scanned pages by OCR: "auto" (if it is installed), True (fail if it is not) or False.
             True also reads again a scan that already has text.
         pages: The PDF pages to read, counted from 1: text such as "1-3,7", "10-end" or "all", one number, a list or a
-            `range`. The default is all pages. Other pages are still read, without OCR, to know what is private.
+            `range`. The default is all pages. Other pages are still read, with any OCR, to know what is private.
         progress: Called with the number of pages done and the total, which are equal only when the parse has finished.
             A file that is not a PDF counts as one page.
         form: The file format, if it should not be detected from the content: "pdf", "docx", "doc", "rtf", "odt",
@@ -251,7 +252,8 @@ class FileParser:
         table_reader = camelot_reader(opened, self.password) if self.tables == "camelot" else None
         on_page = progress.count_pages if self.progress else None
 
-        with collector_paused() if reader is None else nullcontext():  # a model may take minutes to answer
+        paused = collector_paused() if reader is None else nullcontext()  # a model may take minutes to answer
+        with paused, remembering_readings():
             pack = None
             if self.pages is None and self.corrections is None and reader is None and is_pdf(opened, self.form):
                 pack = self._parse_front(opened, table_reader, on_page, is_merged=is_merged)
@@ -274,7 +276,9 @@ class FileParser:
             return run_stages(layout, reader=reader, model_parts=self.parts, expected=self.expected).pack
 
         def lay_out_pages(pages: range) -> DocumentLayout:
-            document = read(opened, password=self.password, engine=self.engine, ocr=False, pages=pages, form=self.form)
+            document = read(
+                opened, password=self.password, engine=self.engine, ocr=self.ocr, pages=pages, form=self.form
+            )
             return _layout_of(document, None)
 
         if not layout.source.is_excerpt:

@@ -18,6 +18,7 @@ from agendaparse.readers.scan.engine import EngineError, Pixels
 from agendaparse.readers.scan.notices import out_of_time, with_warning
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.pool import read_in_parallel
+from agendaparse.readers.scan.readings import Reading
 from agendaparse.readers.scan.tesseract import find_tesseract
 from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.runtime.workers import WorkerPool
@@ -29,8 +30,6 @@ TESSERACT_DPI = 300
 MAX_PIXELS = 6_000_000
 BORDER_PT = 12.0  # a table's outer rules are at the very edge of its picture
 MIN_CONFIDENCE = 80.0  # below this, a picture's words would do more harm to the text around it than good
-
-_Reading = Future[tuple[Page, list[Notice]]]
 
 
 def read_pictures(
@@ -53,7 +52,7 @@ def read_pictures(
     last_boxes = {picture.page.number: picture.box for picture in pictures}
     wanted_dpi = TESSERACT_DPI if uses_tesseract() else DPI
 
-    def start(picture: TextPicture, pool: WorkerPool) -> _Reading:
+    def start(picture: TextPicture, pool: WorkerPool) -> Future[Reading]:
         page, box, _ = picture
         dpi = max(int(72 * scale_within(wanted_dpi / 72, box.width, box.height, MAX_PIXELS)), 1)
         rgb = np.asarray(render_page(document, page.number, dpi / 72, box))
@@ -61,18 +60,18 @@ def read_pictures(
         pixels = np.pad(rgb[:, :, ::-1], ((border, border), (border, border), (0, 0)), constant_values=255)
         return pool.submit(_read, page.number, pixels, dpi)
 
-    def finish(picture: TextPicture, future: _Reading) -> None:
+    def finish(picture: TextPicture, future: Future[Reading]) -> None:
         notices.extend(_finish(picture, future))
         if picture.box == last_boxes[picture.page.number]:
             on_page(picture.page)
 
-    if unread := read_in_parallel(pictures, "picture", start, finish):
+    if unread := read_in_parallel(pictures, "picture", lambda one: (one.page.number, one.box), start, finish):
         notices.append(out_of_time("picture", [picture.page.number for picture in unread]))
         notices.extend(picture.not_read("time ran out") for picture in unread)
     return notices
 
 
-def _read(number: int, pixels: Pixels, dpi: int) -> tuple[Page, list[Notice]]:
+def _read(number: int, pixels: Pixels, dpi: int) -> Reading:
     if uses_tesseract() and (tesseract := find_tesseract()):
         return read_page(number, pixels, dpi, tesseract, is_text=True)
     if folder := models_folder():
@@ -80,7 +79,7 @@ def _read(number: int, pixels: Pixels, dpi: int) -> tuple[Page, list[Notice]]:
     raise EngineError("no engine is installed")
 
 
-def _finish(picture: TextPicture, future: _Reading) -> Iterator[Notice]:
+def _finish(picture: TextPicture, future: Future[Reading]) -> Iterator[Notice]:
     page, box, content = picture
     try:
         read, warnings = future.result()

@@ -9,22 +9,25 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import Future, wait
 from itertools import islice
 
+from agendaparse.readers.scan.readings import Place, Reading, recall, remember
 from agendaparse.runtime.deadline import WAIT_SECONDS, checkpoint
 from agendaparse.runtime.ocr_monitor import ImageKind, OcrMonitor, OcrProgress, current_monitor
 from agendaparse.runtime.workers import WorkerPool
 
 
-def read_in_parallel[T, R](
+def read_in_parallel[T](
     images: Sequence[T],
     kind: ImageKind,
-    start: Callable[[T, WorkerPool], Future[R] | None],
-    finish: Callable[[T, Future[R]], None],
+    place_of: Callable[[T], Place],
+    start: Callable[[T, WorkerPool], Future[Reading] | None],
+    finish: Callable[[T, Future[Reading]], None],
 ) -> Sequence[T]:
     """Read images in order, with only a few in memory at a time, and return those for which there was no time.
 
     Args:
         images: The pages or pictures.
         kind: Which of the two they are.
+        place_of: Says where an image is in its file.
         start: Renders an image and submits it to the pool, or returns None to skip it. It is called in this thread,
             because PDFium is not thread-safe.
         finish: Takes the completed reading of an image, also in this thread.
@@ -33,23 +36,24 @@ def read_in_parallel[T, R](
     monitor.on_ocr(OcrProgress(kind, 0, len(images)))
     jobs = _jobs(monitor)
     unstarted = iter(images)
-    started: deque[Future[R] | None] = deque()
+    started: deque[Future[Reading] | None] = deque()
     with WorkerPool(jobs, "agendaparse-ocr") as pool:
         for index, image in enumerate(images):
             for following in islice(unstarted, jobs + 1 - len(started)):  # one more, so that no thread waits
                 checkpoint()
                 if monitor.is_out_of_time():
                     return images[index:]
-                started.append(start(following, pool))
+                started.append(recall(place_of(following)) or start(following, pool))
             if future := started.popleft():
                 if not _completes_in_time(future, monitor):
                     return images[index:]
+                remember(place_of(image), future)
                 finish(image, future)
             monitor.on_ocr(OcrProgress(kind, index + 1, len(images)))
     return ()
 
 
-def _completes_in_time[R](future: Future[R], monitor: OcrMonitor) -> bool:
+def _completes_in_time(future: Future[Reading], monitor: OcrMonitor) -> bool:
     while not wait([future], WAIT_SECONDS).done:
         checkpoint()
         if monitor.is_out_of_time():

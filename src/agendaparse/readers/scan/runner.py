@@ -12,14 +12,13 @@ from agendaparse.readers.scan.image import render
 from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, out_of_time, with_warning
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.pool import read_in_parallel
+from agendaparse.readers.scan.readings import Reading
 from agendaparse.readers.scan.selection import keeps_most_text, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
 from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.runtime.workers import WorkerPool
 
 logger = logging.getLogger(__name__)
-
-_Reading = Future[tuple[Page, list[Notice]]]
 
 
 def read_scans(
@@ -49,18 +48,18 @@ def read_scans(
         return []
     notices: list[Notice] = []
 
-    def start(page: Page, pool: WorkerPool) -> _Reading | None:
+    def start(page: Page, pool: WorkerPool) -> Future[Reading] | None:
         try:
             pixels, dpi = render(document, page.number - 1)
         except pypdfium2.PdfiumError:
             return None
         return pool.submit(read_page, page.number, pixels, dpi, engine)
 
-    def finish(page: Page, future: _Reading) -> None:
+    def finish(page: Page, future: Future[Reading]) -> None:
         notices.extend(_finish(page, future, engine, anew, faulty))
         on_page(page)
 
-    if unread := read_in_parallel(pages, "scanned page", start, finish):
+    if unread := read_in_parallel(pages, "scanned page", lambda page: (page.number, None), start, finish):
         notices.append(out_of_time("scanned page", [page.number for page in unread]))
     if isinstance(engine, Tesseract):
         for language in sorted(engine.missing_languages):
@@ -70,7 +69,9 @@ def read_scans(
     return notices
 
 
-def _finish(page: Page, future: _Reading, engine: OcrEngine, anew: bool, faulty: Collection[int]) -> Iterator[Notice]:
+def _finish(
+    page: Page, future: Future[Reading], engine: OcrEngine, anew: bool, faulty: Collection[int]
+) -> Iterator[Notice]:
     try:
         read, stamps = future.result()
     except Exception as error:  # even a bug loses only this page, not the document
