@@ -1,5 +1,7 @@
 """Tables and text are told from charts, photographs and logos without reading them."""
 
+from itertools import product
+
 import pytest
 from PIL import Image
 
@@ -15,6 +17,7 @@ from tests.readers.pictures.build import (
     size_of,
     table,
 )
+from tests.support.limits import known_limit
 
 QUESTION = "Thinking of last summer, what did you make of the opening hours of the lido?"
 
@@ -101,6 +104,9 @@ QUARTERS = [["A1", *["1,204"] * 8]] * 6
 SPACED = [["A1", *["1,204", ""] * 4]] * 6
 PLAN = [["A1", *["1,204", ""] * 4]] * 8
 NAMED_PLAN = [["Harbour wall repairs", *["1,204", ""] * 4]] * 8
+PHASED = [["Harbour wall repairs", *[""] * year, "1,204", *[""] * (6 - year)] for year in range(7)] + [
+    ["Total", *["1,204"] * 7]
+]
 CENTRED_HEADERS = [
     ["", "Opening\nbudget\n2031", "New\ngrowth", "Savings\nagreed\nearlier"],
     ["Total", "239", "5", "(2)"],
@@ -117,6 +123,10 @@ CENTRED_HEADERS = [
         pytest.param(lambda: table(ONE_CHARGE, GRID, widths=(60, 70)), id="four cells"),
         pytest.param(lambda: table(ONE_CHARGE, GRID, *WHITE_ON_NAVY, widths=(60, 70)), id="four cells, two filled"),
         pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], GRID, widths=(36, 40)), id="very narrow"),
+        pytest.param(
+            lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], widths=(36, 40)), id="very narrow, no rules"
+        ),
+        pytest.param(lambda: table(PHASED, ON_THE_RIGHT, widths=(110, *[44] * 7)), id="one figure in each row"),
         pytest.param(lambda: table(QUARTERS, *shaded(1, 3, 5, 7), widths=(90, *[40] * 8)), id="banded columns"),
         pytest.param(lambda: table(SPACED, *shaded(1, 3, 5, 7), widths=(90, *[44, 8] * 4)), id="narrow gutters"),
         pytest.param(lambda: table(PLAN, *shaded(1, 3, 5, 7, rows=(2, 3)), widths=(90, *[40] * 8)), id="a few fills"),
@@ -150,12 +160,49 @@ class TestAnAwkwardTable:
         assert judged(both) == "table beside a drawing"
 
 
+TWO_COLUMNS = [row[:2] for row in FUNDS]
+
+
+def ruled_chart(canvas):
+    for step in range(5):
+        canvas.drawRightString(34, 40 + 20 * step, f"{step + 1},000")
+        canvas.line(40, 43 + 20 * step, 430, 43 + 20 * step)
+    for step in range(8):
+        canvas.drawString(45 + 48 * step, 24, f"Mar-3{step}")
+    for x, y in product((60, 396), (73, 113)):
+        canvas.circle(x, y, 2.5, fill=1)
+
+
+@pytest.mark.parametrize("style", [[], WHITE_ON_NAVY])
+def test_four_cells_without_rules_are_doubtful(style):
+    assert judged(table(ONE_CHARGE, *style, widths=(40, 50))) == "doubtful table"
+
+
+@pytest.mark.parametrize(("style", "content"), [([], "doubtful table"), ([GRID], "sideways table")])
+def test_two_columns_that_are_sideways(style, content):
+    assert judged(table(TWO_COLUMNS, *style, widths=(80, 50)).rotate(90, expand=True)) == content
+
+
+@pytest.mark.parametrize("draw", [ruled_chart, map_with_key])
+def test_two_ruled_columns_beside_a_drawing(draw):
+    both = side_by_side(
+        drawn(440 if draw is ruled_chart else 180, 150, draw), table(TWO_COLUMNS, GRID, widths=(80, 50))
+    )
+    assert judged(both) == "table beside a drawing"
+
+
+@pytest.mark.parametrize("is_stacked", [False, known_limit(True, reason="A chart below a table is read with it.")])
+def test_the_labels_of_a_chart_are_not_read_with_a_long_table(is_stacked):
+    both = side_by_side(table([*FUNDS, *FUNDS[1:]]), drawn(440, 150, ruled_chart), is_stacked=is_stacked)
+    assert judged(both) == "table beside a drawing"
+
+
 def test_prose_is_text():
     assert judged(prose()) == "text"
 
 
 @pytest.mark.parametrize(
-    "draw", [columns, stacked_columns, bars, markers, map_with_key, upright_labels, lines_with_key]
+    "draw", [columns, stacked_columns, bars, markers, map_with_key, upright_labels, lines_with_key, ruled_chart]
 )
 def test_a_chart_or_map_is_neither(draw):
     assert judged(drawn(440, 150, draw)) is None
@@ -175,8 +222,12 @@ def test_the_stems_of_large_letters_make_no_columns(size):
     assert judged(drawn(250, 80, name)) != "table"
 
 
-def test_two_signatures_are_no_table():
-    assert judged(table([["Ann Ash", "Ben Elm"], ["Town Clerk", "Chair"]], widths=(110, 90))) is None
+def test_two_signatures_are_not_read_as_a_table():
+    assert judged(table([["Ann Ash", "Ben Elm"], ["Town Clerk", "Chair"]], widths=(110, 90))) == "doubtful table"
+
+
+def test_strokes_between_the_rules_of_a_form_are_no_table():
+    assert judged(table([["S", "D", "F"], ["o", "v", "n"]], GRID, widths=(22, 22, 22)).resize((125, 75))) is None
 
 
 def test_a_photograph_is_neither():

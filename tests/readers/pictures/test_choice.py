@@ -1,6 +1,7 @@
 """Which pictures are read, by which engine, and what is said of the others. No model is run."""
 
 import io
+import struct
 import sys
 
 import pytest
@@ -110,6 +111,44 @@ def test_a_table_with_a_label_on_it_is_reported():
     assert codes(data, ocr=False) == ["picture-not-read"]
 
 
+def remarks(canvas):
+    canvas.setFont("Helvetica", 6)
+    for line in range(2):
+        canvas.drawString(100, 500 - 8 * line, "We will check each of these rents again before the end of the year.")
+
+
+@pytest.mark.parametrize(("pages", "reported"), [(2, 2), (3, 0)], ids=["pasted", "a background"])
+def test_a_table_under_much_text_is_reported_and_not_read(pages, reported):
+    notes = read(report(table(PAGE_OF_RENTS, widths=(240, 100, 100)), 20, pages=pages, on_it=remarks)).notes
+    assert [note.message.endswith("other text lies on it.") for note in notes] == [True] * reported
+
+
+def test_text_that_runs_into_a_picture_is_not_taken_for_its_content():
+    def crossing(canvas):
+        for row in range(5):
+            canvas.drawRightString(285, 465 - 15 * row, "The rent of the first plot in the meadow, as it was agreed")
+            canvas.drawString(310, 465 - 15 * row, "1,204 pounds for each year, which is paid in the spring")
+
+    assert codes(report(Image.new("RGB", (230, 130), "lavender"), on_it=crossing), ocr=False) == []
+
+
+SMALL = [["Year", "£m"], ["2030/31", "12.4"]]
+
+
+def test_a_doubtful_table_is_reported_and_not_read():
+    (note,) = read(report(table(SMALL, widths=(46, 28)))).notes
+    assert (note.code, round(note.box.bottom)) == ("picture-not-read", 442)
+    assert "no rules and few columns" in note.message
+
+
+@pytest.mark.needs("pictures")
+def test_a_doubtful_table_does_not_keep_a_scan_from_tesseract(engines):
+    scan = Image.new("RGB", (672, 978), "white")
+    scan.paste(table(SMALL, widths=(46, 28)), (200, 200))
+    assert codes(report(scan, **WITH_MARGINS)) == []
+    assert engines == ["Tesseract on scan"]
+
+
 def test_a_table_that_is_typed_on_a_picture_is_not_reported():
     def typed(canvas):
         for row in range(4):
@@ -162,6 +201,12 @@ def png(picture):
     return file.getvalue()
 
 
+def metafile(texts):
+    """The types and sizes of an enhanced metafile's records: its header, texts and end."""
+    records = [(1, 108), *[(84, 96)] * texts, (14, 20)]
+    return b"".join(struct.pack("<II", kind, size).ljust(size, b"\0") for kind, size in records)
+
+
 @pytest.mark.parametrize(
     ("name", "content", "width", "is_reported"),
     [
@@ -170,6 +215,9 @@ def png(picture):
         ("damaged.png", lambda: png(table())[:200], 204, False),
         ("sheet.emf", bytes, 400, True),
         ("crest.emf", bytes, 120, False),
+        ("bands.emf", lambda: metafile(texts=4), 120, True),
+        ("name.emf", lambda: metafile(texts=3), 120, False),
+        ("damaged.emf", lambda: bytes(20), 120, False),
     ],
 )
 def test_a_word_file_reports_its_pictures_of_tables(name, content, width, is_reported):

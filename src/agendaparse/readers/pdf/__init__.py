@@ -99,8 +99,9 @@ def read_pdf(
 
         tags = _read_tags(structure, None if pages is None else set(numbers), notes)
         attach_alt_texts(read, tags)
-        notes += [picture.not_read(f"it is a {picture.content}") for picture in pictures if not picture.is_readable]
-        pictures = [picture for picture in pictures if picture.is_readable]
+        pictures = [picture for picture in pictures if picture.page.confidence is None]  # or it was read with its page
+        notes += [picture.not_read(picture.why_unreadable) for picture in pictures if picture.why_unreadable]
+        pictures = [picture for picture in pictures if not picture.why_unreadable]
         notes += _read_text_pictures(document, read, pictures, counter, ocr=bool(ocr))
         with pdfium_lock():
             properties = read_properties(document.raw, structure)
@@ -181,7 +182,6 @@ def _read_text_pictures(
     document: pypdfium2.PdfDocument, pages: list[Page], pictures: list[TextPicture], counter: PageCounter, *, ocr: bool
 ) -> list[Notice]:
     """Run OCR on tables and text that are pasted as pictures, or report them."""
-    pictures = [picture for picture in pictures if picture.page.confidence is None]  # others were read with their page
     if not pictures or not ocr:
         return [picture.not_read("OCR is off") for picture in pictures]
     if not can_read_pictures():

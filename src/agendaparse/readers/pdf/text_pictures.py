@@ -16,10 +16,10 @@ from agendaparse.readers.pictures.appearance import (
     MAX_PIXELS,
     SCALE,
     Content,
-    background_level,
     content_of,
     may_be_table,
 )
+from agendaparse.readers.pictures.marks import background_level
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import join_consecutive
 
@@ -30,8 +30,14 @@ MIN_TEXT_WIDTH = 0.4  # share of the page's shorter side; a narrower picture of 
 MARGIN = 0.18  # share of the page height at the top and at the bottom where letterheads are
 MIN_SCAN_SIDES = (0.85, 0.95)  # shares of the page's two sides that a scan fills; its paper may have another shape
 MAX_LABEL_WORDS = 20
-MIN_LETTERHEAD_PAGES = 3
+MIN_DESIGN_PAGES = 3  # that have a letterhead or a background in the same place
 MIN_SHADOW_OVERLAP = 0.7  # share of the area around both
+
+_UNREADABLE: dict[Content, str] = {
+    "doubtful table": "it has no rules and few columns, so it may be a logo",
+    "sideways table": "it is a sideways table",
+    "table beside a drawing": "it is a table beside a drawing",
+}
 
 
 class TextPicture(NamedTuple):
@@ -42,9 +48,9 @@ class TextPicture(NamedTuple):
     content: Content
 
     @property
-    def is_readable(self) -> bool:
-        """Whether OCR can read it: its text is level, and no chart would add its labels."""
-        return self.content in ("table", "text")
+    def why_unreadable(self) -> str | None:
+        """Why OCR would give wrong text for it; None if it can be read."""
+        return "other text lies on it" if _is_under_text(self.box, self.page) else _UNREADABLE.get(self.content)
 
     def not_read(self, reason: str) -> Notice:
         """The notice that its words are not in the result."""
@@ -56,19 +62,19 @@ class TextPicture(NamedTuple):
 def find_text_pictures(document: pypdfium2.PdfDocument, pages: Sequence[Page]) -> list[TextPicture]:
     """The pictures of tables, and those of other text that are large and on a page with text of its own."""
     candidates = [(page, list(pasted_pictures(page))) for page in pages]
-    in_margins = Counter(box for page, boxes in candidates for box in boxes if _is_in_margin(box, page))
+    designs = Counter(box for page, boxes in candidates for box in boxes if _may_be_page_design(box, page))
     found = []
     for page, pasted in candidates:
-        if boxes := [box for box in pasted if in_margins[box] < MIN_LETTERHEAD_PAGES]:
+        if boxes := [box for box in pasted if designs[box] < MIN_DESIGN_PAGES]:
             checkpoint()
             found += _with_text(page, _rendered(document, page.number, boxes))
     return found
 
 
 def _with_text(page: Page, rendered: Sequence[tuple[Box, Image]]) -> list[TextPicture]:
-    """Those pictures of a page that count. If it has no text and no table, it is read as a scan."""
+    """Those pictures of a page that count. If it has no text and no sure table, it is read as a scan."""
     contents = [(box, content_of(_without_text(picture, box, page))) for box, picture in rendered]
-    if page.is_textless and all(content in (None, "text") for _, content in contents):
+    if page.is_textless and all(content in (None, "text", "doubtful table") for _, content in contents):
         return []
     return [
         TextPicture(page, box, content)
@@ -80,7 +86,7 @@ def _with_text(page: Page, rendered: Sequence[tuple[Box, Image]]) -> list[TextPi
 def _without_text(picture: Image, box: Box, page: Page) -> Image:
     """Paint over the page's own text in the rendering of a box, so that only the picture is judged."""
     scale = picture.width / box.width
-    for run in _runs_on(box, page):
+    for run in (run for run in page.shown_runs if box.overlap(run.box)):
         x0, top, x1, bottom = (round((edge - start) * scale) for edge, start in zip(run.box, box[:2] * 2, strict=True))
         area = max(x0, 0), max(top, 0), min(x1, picture.width), min(bottom, picture.height)
         picture.paste(background_level(picture.crop(area)), area)
@@ -100,7 +106,7 @@ def _rendered(document: pypdfium2.PdfDocument, number: int, boxes: Sequence[Box]
 
 
 def pasted_pictures(page: Page) -> Iterator[Box]:
-    """The parts of a page that a picture has, if it could be a table and is neither a scan nor a background."""
+    """The parts of a page that a picture has, if it could be a table and is no scan."""
     if page.problem or not page.images:
         return
     joined = _joined_parts([image.box for image in page.images])
@@ -111,17 +117,24 @@ def pasted_pictures(page: Page) -> Iterator[Box]:
     is_in_strips = len(boxes) == 1 and not page.shapes
     if any(_is_scan(box, page) for box in boxes) or (page.has_outlined_text and not is_in_strips):
         return
-    yield from (box for box in boxes if may_be_table(box.width, box.height) and not _is_background(box, page))
+    yield from (box for box in boxes if may_be_table(box.width, box.height) and not _has_text_layer(box, page))
 
 
 def _runs_on(box: Box, page: Page) -> list[Run]:
     return [run for run in page.shown_runs if box.contains(run.box.mid_x, run.box.mid_y)]
 
 
-def _is_background(box: Box, page: Page) -> bool:
-    """Whether a picture has a text layer, or more of the page's text on it than a stamp or a label."""
-    runs = _runs_on(box, page)
-    return any(run.hidden for run in runs) or sum(len(run.text.split()) for run in runs) > MAX_LABEL_WORDS
+def _has_text_layer(box: Box, page: Page) -> bool:
+    return any(run.hidden for run in _runs_on(box, page))
+
+
+def _is_under_text(box: Box, page: Page) -> bool:
+    """Whether a picture has more of the page's text on it than a stamp or a label."""
+    return sum(len(run.text.split()) for run in _runs_on(box, page)) > MAX_LABEL_WORDS
+
+
+def _may_be_page_design(box: Box, page: Page) -> bool:
+    return _is_in_margin(box, page) or _is_under_text(box, page)
 
 
 def _is_scan(box: Box, page: Page) -> bool:

@@ -6,7 +6,9 @@ They are not read. The file does not show what lies on a picture, so OCR could r
 from __future__ import annotations
 
 import io
+import struct
 from collections.abc import Iterator
+from itertools import islice
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Notice
@@ -21,10 +23,14 @@ if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
 MAX_SOURCE_PIXELS = 25_000_000  # a larger picture is a photograph
-MIN_METAFILE_WIDTH = 250.0  # points; a narrower one is a logo
+MIN_METAFILE_WIDTH = 250.0  # points; a narrower one is a logo, unless it has text
+MIN_METAFILE_TEXTS = 4  # the cells of the smallest table
+MAX_METAFILE_RECORDS = 10_000  # that are searched for text
 
 _BITMAPS = ("PNG", "JPEG", "GIF", "BMP", "TIFF")
 _METAFILES = (".emf", ".wmf")  # Excel's "copy as picture", which only Windows can draw
+_EMF_RECORD = struct.Struct("<II")  # its type and its size in bytes
+_EMF_TEXT = 84  # the type EMR_EXTTEXTOUTW
 
 
 def pictured_tables(package: Package) -> Iterator[Notice]:
@@ -53,7 +59,8 @@ def _may_show_table(package: Package, name: str, width: float, height: float) ->
     from PIL import Image  # slow to import
 
     if name.lower().endswith(_METAFILES):
-        return width >= MIN_METAFILE_WIDTH
+        types = list(islice(_record_types(package.content(name) or b""), MAX_METAFILE_RECORDS))
+        return width >= MIN_METAFILE_WIDTH or types.count(_EMF_TEXT) >= MIN_METAFILE_TEXTS
     scale = min(SCALE, (MAX_PIXELS / (width * height)) ** 0.5)
     size = max(round(width * scale), 1), max(round(height * scale), 1)
     try:
@@ -67,3 +74,12 @@ def _may_show_table(package: Package, name: str, width: float, height: float) ->
         return False
     on_paper = Image.alpha_composite(Image.new("RGBA", size, "white"), printed)
     return content_of(on_paper.convert("L")) not in (None, "text")
+
+
+def _record_types(metafile: bytes) -> Iterator[int]:
+    """The type of each record of an enhanced metafile. The caller limits their number."""
+    start = 0
+    while start + _EMF_RECORD.size <= len(metafile):
+        kind, size = _EMF_RECORD.unpack_from(metafile, start)
+        yield kind
+        start += size
