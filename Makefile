@@ -137,7 +137,7 @@ wheel: ## build the wheel, and try it in a clean environment
 	rm -rf dist
 	$(PYTHON) -m venv --clear build/clean
 	build/clean/bin/pip wheel --quiet --no-deps --wheel-dir dist .
-	build/clean/bin/pip install --quiet dist/*.whl
+	build/clean/bin/pip install --quiet --no-compile dist/*.whl
 	cd build && clean/bin/agendaparse parse ../fixtures/packs/wickmere-parish/agenda.pdf > /dev/null
 	build/clean/bin/python -c "import agendaparse; print('wheel', agendaparse.__version__, 'works')"
 

@@ -112,6 +112,7 @@ def pytest_configure(config: pytest.Config) -> None:
         patch.setenv("OPENBLAS_NUM_THREADS", "1")  # NumPy's idle threads spin in every process
         patch.setenv("MATPLOTLIBRC", str(ROOT / "tests" / "matplotlibrc"))
     _count_ocr_pages()
+    os.fsync = lambda _: None  # an archive has dozens of files, and no test can cut the power
 
 
 def _configure_hypothesis(*, seeded: bool) -> None:

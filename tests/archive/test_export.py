@@ -68,6 +68,7 @@ def test_sqlite_finds_words_and_names_rows(sqlite: Path) -> None:
     assert len(query(sqlite, "select name from packs")) == 6
 
 
+@pytest.mark.release
 def test_sqlite_opens_in_datasette(sqlite: Path) -> None:
     datasette_app = pytest.importorskip("datasette.app")
     metadata = json.loads(sqlite.with_name("packs.metadata.json").read_bytes())

@@ -65,6 +65,7 @@ def test_the_memory_limit_is_enforced_inside_a_dask_worker(cluster, tmp_path):
     assert summary.failed == {"memory": 1}
 
 
+@pytest.mark.release
 @needs_ocr
 @pytest.mark.cluster
 def test_a_partial_result_is_stored_and_completed_on_dask(tmp_path):

@@ -86,6 +86,7 @@ def run_page(name, failures):
             assert language == "sh", f"{name} has a {language} example that is not run"
 
 
+@pytest.mark.release
 @pytest.mark.usefixtures("shared_workers")
 def test_examples_run_in_page_order(samples, tmp_path, monkeypatch):
     for module in ("duckdb", "openpyxl", "polars"):

@@ -57,6 +57,7 @@ print(summary.parsed, Simulated.committed, int(peak) // 1024)
 """
 
 
+@pytest.mark.release
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 def test_the_parent_needs_little_memory_for_ten_thousand_packs(tmp_path):
     command = [sys.executable, "-c", SIMULATION, str(tmp_path / "papers"), str(tmp_path / "archive")]

@@ -21,6 +21,7 @@ def maker():
     return runpy.run_path(str(ROOT / "docs/notebook.py"))
 
 
+@pytest.mark.release
 def test_the_notebook_runs_and_its_outputs_are_current(maker, tmp_path: Path) -> None:
     stored = nbformat.read(maker["NOTEBOOK"], as_version=4)
     wexmere.make(tmp_path / "wexmere")

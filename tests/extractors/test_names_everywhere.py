@@ -80,6 +80,7 @@ PLACES = {
 }
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.extended
 @pytest.mark.parametrize("place", PLACES)
 def test_name_is_read_whole(place):

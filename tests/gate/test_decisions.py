@@ -26,6 +26,7 @@ def test_the_decisions_of_real_minutes_are_found(score):
     assert "principal councils" in score(decisions, "minutes.jsonl", f"--root={REAL_PAPERS}")
 
 
+@pytest.mark.release
 def test_single_items_are_read_without_an_error_and_never_reversed(score):
     assert "wrong outcomes: 0;" in score(items, "items.jsonl", "--only", "[gpm]", "--min", "0.93")
 

@@ -39,6 +39,7 @@ def parts(pack):
     }
 
 
+@pytest.mark.release
 def test_a_pack_gives_its_parts_after_an_editor_or_a_printer(shared_packs):
     expected = parts(agendaparse.parse(shared_packs / "sevenoaks-2019-12-10/pack.md"))
     assert [len(part) for part in expected.values()] == [2, 12, 10, 13, 10, 3]

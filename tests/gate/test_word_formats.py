@@ -47,6 +47,7 @@ def test_a_word_file_scores_the_same_as_its_pdf(paper: Paper, pdf: Paper) -> Non
     assert scores_of(paper) == pytest.approx(scores_of(pdf), abs=TOLERANCE)
 
 
+@pytest.mark.release
 @pytest.mark.real_papers
 @pytest.mark.parametrize("form", FORMS[1:])
 def test_a_converted_word_file_scores_the_same_as_its_pdf(form: str, tmp_path: Path) -> None:

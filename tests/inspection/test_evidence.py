@@ -157,6 +157,7 @@ def top_of_first_page(path: Path, share: float) -> bytes:
     return file.getvalue()
 
 
+@pytest.mark.release
 @pytest.mark.skipif(availability.ocr_missing() is not None, reason="OCR is not installed")
 def test_a_rotated_scan_is_highlighted_in_the_right_position() -> None:
     plan = stored(load("westmere-forward-plan"), "forward-plan-untagged.pdf")

@@ -19,6 +19,7 @@ from tools.folders import FIXTURES
 pytestmark = pytest.mark.extended
 
 TESTS = Path(__file__).parents[1]
+PARTS = 4
 
 
 def example_lines():
@@ -51,12 +52,15 @@ def results(lines, sources):
     return found
 
 
-def test_no_result_depends_on_a_shortcut():
+@pytest.mark.sample(every=PARTS)
+@pytest.mark.parametrize("part", range(PARTS))
+def test_no_result_depends_on_a_shortcut(part):
+    """Each part has some of the papers, and the first also has all lines."""
     assert len(slow_code()) > 100
     assert sum(map(reads_one_text, slow_code())) > 50
-    lines = example_lines()
-    sources = {str(path): path for path in all_pdfs()}
-    for path in FIXTURES.glob("plain/*.txt"):
+    lines = example_lines() if part == 0 else []
+    sources = {str(path): path for path in all_pdfs()[part::PARTS]}
+    for path in sorted(FIXTURES.glob("plain/*.txt"))[part::PARTS]:
         sources[str(path)] = as_text(read_pack(path.read_text("utf8")))
     fast = results(lines, sources)
     with switched_off():

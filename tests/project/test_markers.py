@@ -59,6 +59,15 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
     assert "\nOnly invented papers were used" in output
 
 
+SAMPLED_FILE = """
+import pytest
+
+pytestmark = [pytest.mark.extended, pytest.mark.sample(every=2)]
+
+def test_first(): ...
+def test_second(): ...
+def test_third(): ...
+"""
 SAMPLED_TESTS = """
 import pytest
 
@@ -85,11 +94,12 @@ def test_seed(seed): ...
     ("options", "expected"),
     [
         (["--all-cases"], "quick seed[0] seed[4]"),
-        (["--slow"], "slow seed[1] seed[3]"),
-        (["-m", "release"], "costly seed[2] seed[5]"),
+        (["--slow"], "first third slow seed[1] seed[3]"),
+        (["-m", "release"], "second costly seed[2] seed[5]"),
     ],
 )
 def test_each_case_is_quick_or_slow_or_kept_for_a_release(tmp_path, options, expected):
+    (tmp_path / "test_file.py").write_text(SAMPLED_FILE)
     (tmp_path / "test_some.py").write_text(SAMPLED_TESTS)
     command = [sys.executable, "-m", "pytest", "-qc", "pyproject.toml", "-p", "tests.conftest", "--collect-only"]
     output = subprocess.check_output([*command, "-p", "no:hypothesispytest", *options, tmp_path], cwd=ROOT, text=True)
@@ -121,7 +131,7 @@ def cases_of(file, functions, rows, marker=None):
 @pytest.mark.parametrize("rows", [1, 30])
 def test_the_short_run_has_the_first_case_of_a_few_functions_of_each_file(rows):
     chosen = markers.short_run(cases_of("long", 10, rows) + cases_of("short", 2, rows))
-    expected = [f"long::test_{number}[0]" for number in (0, 2, 4, 6, 8)] + ["short::test_0[0]", "short::test_1[0]"]
+    expected = [f"long::test_{number}[0]" for number in (0, 3, 6)] + ["short::test_0[0]", "short::test_1[0]"]
     assert [case.nodeid for case in chosen] == expected
 
 

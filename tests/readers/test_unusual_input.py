@@ -100,6 +100,7 @@ def test_a_long_s_is_read_as_s() -> None:
     assert minute_items(pack) == EXPECTED_ITEMS
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.extended
 @pytest.mark.parametrize("tag", ["font size=2", "b", "div", "blockquote", "span style='color: black'"])
 def test_unclosed_elements_lose_no_text(tag: str) -> None:

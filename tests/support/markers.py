@@ -17,14 +17,15 @@ A test is quick unless it is marked:
     pytestmark = pytest.mark.extended    a whole file of those, which the quick runs do not even import
     @pytest.mark.sweep(every=5)          most of the generated cases of a test; these are `extended` too
     @pytest.mark.release                 a test that only `make test-release` runs
-    @pytest.mark.sample(every=5)         most of the slow cases of a test; these are `release`
+    @pytest.mark.sample(every=5)         most of the slow cases of a test, or of a whole file; these are `release`
 
 Choose by measured cost (`pytest FILE --durations=0`). The tests of a rule stay quick unless they need a slow tool.
 
 A sweep is for cases that are generated: seeds in a `range`, or the combinations of several `parametrize` marks.
 Every fifth is quick, and so is the first case with each written value.
 A sample is for many cases of one kind, such as seeds, the papers of a corpus or the releases. CI runs the first and
-every fifth after it. Keep `release` for costly tests that a small fault would pass, or that a cheaper test repeats.
+every fifth after it. As `pytestmark`, it counts through a file whose tests all use one costly component, such as the
+browser. Keep `release` for costly tests that a small fault would pass, or that a cheaper test repeats.
 A test of privacy has neither mark.
 Property tests are always `extended`, because Hypothesis reads the whole source before its first example.
 
@@ -41,7 +42,7 @@ import pytest
 from tools.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
 TESTS = Path(__file__).resolve().parents[1]
-TESTS_PER_FILE = 5  # in the short run
+TESTS_PER_FILE = 3  # in the short run
 ARCHIVE_TESTS = TESTS / "archive"  # most of them build an archive, so the short run takes one from each file
 NOT_IN_CI = ("release", "timing")
 SLOW_MARKERS = ("extended", "real_papers", "cluster", "s3", "browser", *NOT_IN_CI)
@@ -120,16 +121,16 @@ def sample_sweeps(items: list[pytest.Item]) -> None:
 
 
 def sample_slow_cases(items: list[pytest.Item]) -> None:
-    """Mark the slow cases of each sampled test as `release`, except for every nth."""
+    """Mark the slow cases of each sampled test or file as `release`, except for every nth."""
     cases_seen: Counter[str] = Counter()
     for item in items:
-        sample = item.get_closest_marker("sample")
+        marked, sample = next(item.iter_markers_with_node("sample"), (item, None))
         if sample is None or not is_slow(item):
             continue
-        test = item.nodeid.partition("[")[0]
-        if cases_seen[test] % sample.kwargs["every"]:
+        test_or_file = marked.nodeid.partition("[")[0]
+        if cases_seen[test_or_file] % sample.kwargs["every"]:
             item.add_marker("release")
-        cases_seen[test] += 1
+        cases_seen[test_or_file] += 1
 
 
 def _written_values(item: pytest.Item) -> set[tuple]:

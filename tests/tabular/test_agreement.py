@@ -79,6 +79,7 @@ def csv_rows(path, kinds):
     return [{name: None if text is None else parsers[kinds[name]](text) for name, text in row.items()} for row in rows]
 
 
+@pytest.mark.release
 @settings(max_examples=4, phases=[Phase.generate])  # shrinking would build hundreds of archives
 @given(packs())
 def test_every_table_is_the_same_by_every_route(tmp_path_factory, pack):

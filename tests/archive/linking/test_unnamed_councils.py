@@ -294,7 +294,7 @@ CHANGES = {
 }
 
 
-@pytest.mark.sample(every=4)
+@pytest.mark.release
 @pytest.mark.extended
 @pytest.mark.parametrize("case", CHANGES)
 def test_papers_can_be_added_in_any_order(tmp_path, case):

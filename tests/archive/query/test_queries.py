@@ -79,12 +79,14 @@ def test_sql_reads_nothing_else_and_writes_nothing(archive: Archive, statement: 
         archive.sql(statement)
 
 
+@pytest.mark.release
 @pytest.mark.extended
 def test_a_misspelt_table_gets_a_suggestion(folder: str) -> None:
     with agendaparse.open_archive(folder) as opened, pytest.raises(UsageError, match='Did you mean "resolutions"'):
         opened.sql("select * from resolution")
 
 
+@pytest.mark.release
 @pytest.mark.extended
 def test_every_table_is_available_to_the_first_query(folder: str) -> None:
     listing = "select count(distinct table_name) from information_schema.tables"

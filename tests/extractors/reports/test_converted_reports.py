@@ -76,6 +76,7 @@ def cases():
                 yield pytest.param(convert(markdown), expected, id=f"{name}: {conversion}", marks=marks)
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.extended
 @pytest.mark.parametrize(("markdown", "expected"), list(cases()))
 def test_converted_report(markdown, expected):

@@ -47,6 +47,7 @@ def test_the_record_covers_the_labelled_pages():
     assert all(set(right) <= set(JUDGED) for pages in CORRECT_FINDERS.values() for right in pages.values())
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("name", [case(name) for name in JUDGED_PAGES])
 def test_our_results_match_the_record(name):
     document = read(pdf(name), ocr=False)

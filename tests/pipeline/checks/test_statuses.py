@@ -186,6 +186,7 @@ def test_a_work_plan_accounts_for_its_own_statuses_only():
     assert found.counts["statuses"] == len(RATED)
 
 
+@pytest.mark.release
 @pytest.mark.extended
 def test_nine_in_ten_removed_rows_are_noticed():
     noticed = []

@@ -153,6 +153,7 @@ def as_expected(motion: Motion) -> Expected:
     return found
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("first_seed", range(0, 200, 25))
 def test_a_generated_debate_is_read_back(first_seed):
     for seed in range(first_seed, first_seed + 25):
