@@ -347,7 +347,7 @@ def _note_skipped_pages(document: Document, pages: Container[int]) -> None:
     total = document.page_count if document.paged and document.cited else 0
     count = sum(number in pages for number in range(1, total + 1))
     if count < total:
-        message = f"{count} of the {total} pages were requested; the others were not read."
+        message = f"{count} of the {total} pages were requested; the result leaves out the others."
         document.notes.append(Notice("pages-skipped", message))
         document.is_excerpt = True
 

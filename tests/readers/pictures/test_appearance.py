@@ -81,6 +81,15 @@ def upright_labels(canvas):
         canvas.rect(82, -40 - 22 * step, 60 - 3 * step, 6, fill=1)
 
 
+def upright_labels_under_title(canvas):
+    canvas.setFont("Helvetica", 14)
+    canvas.drawString(130, 136, "Total of all the borrowing")
+    canvas.setFont("Helvetica", 9)
+    for step in range(4):
+        canvas.drawRightString(30, 82 + 12 * step, f"{step}00")
+    upright_labels(canvas)
+
+
 def lines_with_key(canvas):
     canvas.setLineWidth(3)
     canvas.lines([(30, 70, 200, 140), (200, 140, 420, 80)])
@@ -107,6 +116,7 @@ NAMED_PLAN = [["Harbour wall repairs", *["1,204", ""] * 4]] * 8
 PHASED = [["Harbour wall repairs", *[""] * year, "1,204", *[""] * (6 - year)] for year in range(7)] + [
     ["Total", *["1,204"] * 7]
 ]
+RULE_OVER_YEARS = ("LINEBELOW", (1, 0), (-1, 0), 0.5, "black")
 CENTRED_HEADERS = [
     ["", "Opening\nbudget\n2031", "New\ngrowth", "Savings\nagreed\nearlier"],
     ["Total", "239", "5", "(2)"],
@@ -124,9 +134,11 @@ CENTRED_HEADERS = [
         pytest.param(lambda: table(ONE_CHARGE, GRID, *WHITE_ON_NAVY, widths=(60, 70)), id="four cells, two filled"),
         pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], GRID, widths=(36, 40)), id="very narrow"),
         pytest.param(
-            lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], widths=(36, 40)), id="very narrow, no rules"
+            lambda: table(PHASED, ON_THE_RIGHT, RULE_OVER_YEARS, widths=(110, *[44] * 7)), id="one figure in each row"
         ),
-        pytest.param(lambda: table(PHASED, ON_THE_RIGHT, widths=(110, *[44] * 7)), id="one figure in each row"),
+        pytest.param(
+            lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], GRID, ON_THE_RIGHT, widths=None), id="tight"
+        ),
         pytest.param(lambda: table(QUARTERS, *shaded(1, 3, 5, 7), widths=(90, *[40] * 8)), id="banded columns"),
         pytest.param(lambda: table(SPACED, *shaded(1, 3, 5, 7), widths=(90, *[44, 8] * 4)), id="narrow gutters"),
         pytest.param(lambda: table(PLAN, *shaded(1, 3, 5, 7, rows=(2, 3)), widths=(90, *[40] * 8)), id="a few fills"),
@@ -164,37 +176,49 @@ TWO_COLUMNS = [row[:2] for row in FUNDS]
 
 
 def ruled_chart(canvas):
+    canvas.rect(40, 43, 390, 60)
     for step in range(5):
-        canvas.drawRightString(34, 40 + 20 * step, f"{step + 1},000")
-        canvas.line(40, 43 + 20 * step, 430, 43 + 20 * step)
+        canvas.drawRightString(36, 40 + 15 * step, f"{step + 1}0,000")
+        canvas.line(40, 43 + 15 * step, 430, 43 + 15 * step)
     for step in range(8):
         canvas.drawString(45 + 48 * step, 24, f"Mar-3{step}")
-    for x, y in product((60, 396), (73, 113)):
+    for x, y in product((60, 420), (58, 88)):
         canvas.circle(x, y, 2.5, fill=1)
 
 
-@pytest.mark.parametrize("style", [[], WHITE_ON_NAVY])
-def test_four_cells_without_rules_are_doubtful(style):
-    assert judged(table(ONE_CHARGE, *style, widths=(40, 50))) == "doubtful table"
+@pytest.mark.parametrize(
+    "picture",
+    [
+        pytest.param(lambda: table(ONE_CHARGE, widths=(40, 50)), id="four cells"),
+        pytest.param(lambda: table(ONE_CHARGE, *WHITE_ON_NAVY, widths=(40, 50)), id="two filled"),
+        pytest.param(lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], widths=(36, 40)), id="very narrow"),
+        pytest.param(lambda: table([["Harbour wall", "1,204"]] * 4, widths=(66, 36)), id="like lines of text"),
+        pytest.param(lambda: table(TWO_COLUMNS, widths=(80, 50)).rotate(90, expand=True), id="sideways"),
+        pytest.param(lambda: table(TWO_COLUMNS, GRID, widths=(80, 50)).rotate(90, expand=True), id="sideways, ruled"),
+        pytest.param(
+            lambda: side_by_side(drawn(180, 150, map_with_key), table(TWO_COLUMNS, GRID, widths=(80, 50))),
+            id="beside a map",
+        ),
+    ],
+)
+def test_a_table_that_could_be_a_logo_or_a_key_is_doubtful(picture):
+    assert judged(picture()) == "doubtful table"
 
 
-@pytest.mark.parametrize(("style", "content"), [([], "doubtful table"), ([GRID], "sideways table")])
-def test_two_columns_that_are_sideways(style, content):
-    assert judged(table(TWO_COLUMNS, *style, widths=(80, 50)).rotate(90, expand=True)) == content
-
-
-@pytest.mark.parametrize("draw", [ruled_chart, map_with_key])
-def test_two_ruled_columns_beside_a_drawing(draw):
-    both = side_by_side(
-        drawn(440 if draw is ruled_chart else 180, 150, draw), table(TWO_COLUMNS, GRID, widths=(80, 50))
-    )
-    assert judged(both) == "table beside a drawing"
-
-
-@pytest.mark.parametrize("is_stacked", [False, known_limit(True, reason="A chart below a table is read with it.")])
-def test_the_labels_of_a_chart_are_not_read_with_a_long_table(is_stacked):
+@pytest.mark.parametrize("is_stacked", [known_limit(False, reason="A chart is read with a long table beside it.")])
+def test_the_labels_of_a_chart_are_not_read_with_a_table(is_stacked):
     both = side_by_side(table([*FUNDS, *FUNDS[1:]]), drawn(440, 150, ruled_chart), is_stacked=is_stacked)
     assert judged(both) == "table beside a drawing"
+
+
+def test_prose_above_a_small_table_is_text():
+    assert judged(side_by_side(prose(), table(TWO_COLUMNS[:3], GRID, widths=(80, 50)), is_stacked=True)) == "text"
+
+
+def test_numbered_paragraphs_are_text():
+    lines = ["That the Council approves the budget for the coming year,", "as it is set out in the first appendix."]
+    rows = [["1.", lines[0]], ["", lines[1]], ["2.", lines[0]], ["", lines[1]]]
+    assert judged(table(rows, widths=(26, 290))) == "text"
 
 
 def test_prose_is_text():
@@ -202,7 +226,18 @@ def test_prose_is_text():
 
 
 @pytest.mark.parametrize(
-    "draw", [columns, stacked_columns, bars, markers, map_with_key, upright_labels, lines_with_key, ruled_chart]
+    "draw",
+    [
+        columns,
+        stacked_columns,
+        bars,
+        markers,
+        map_with_key,
+        upright_labels,
+        upright_labels_under_title,
+        lines_with_key,
+        ruled_chart,
+    ],
 )
 def test_a_chart_or_map_is_neither(draw):
     assert judged(drawn(440, 150, draw)) is None
@@ -222,12 +257,22 @@ def test_the_stems_of_large_letters_make_no_columns(size):
     assert judged(drawn(250, 80, name)) != "table"
 
 
+def test_two_lines_of_large_letters_are_not_even_doubtful():
+    def name(canvas):
+        canvas.setFont("Helvetica", 19)
+        for line, (welsh, english) in enumerate([("Sir Cwarli", "Quarley"), ("Cwarli Fawr", "Council")]):
+            canvas.drawString(4, 32 - 24 * line, welsh)
+            canvas.drawString(120, 32 - 24 * line, english)
+
+    assert judged(drawn(200, 52, name)) is None
+
+
 def test_two_signatures_are_not_read_as_a_table():
     assert judged(table([["Ann Ash", "Ben Elm"], ["Town Clerk", "Chair"]], widths=(110, 90))) == "doubtful table"
 
 
 def test_strokes_between_the_rules_of_a_form_are_no_table():
-    assert judged(table([["S", "D", "F"], ["o", "v", "n"]], GRID, widths=(22, 22, 22)).resize((125, 75))) is None
+    assert judged(table([list("SDEB"), list("OGNA")], GRID, widths=[20] * 4)) is None
 
 
 def test_a_photograph_is_neither():

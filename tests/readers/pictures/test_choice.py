@@ -10,9 +10,10 @@ from reportlab.lib.utils import ImageReader
 
 from agendaparse.document import Page
 from agendaparse.readers import read
+from agendaparse.readers.pdf.page_counter import PageCounter
 from agendaparse.readers.pictures import availability
 from agendaparse.runtime.ocr_monitor import OcrMonitor, monitoring_ocr
-from tests.readers.pictures.build import RENTS, prose, report, table
+from tests.readers.pictures.build import GRID, RENTS, prose, report, table
 from tests.readers.word.build import R, docx, p
 
 PAGE_OF_RENTS = [RENTS[0], *RENTS[1:] * 16]
@@ -132,13 +133,70 @@ def test_text_that_runs_into_a_picture_is_not_taken_for_its_content():
     assert codes(report(Image.new("RGB", (230, 130), "lavender"), on_it=crossing), ocr=False) == []
 
 
+@pytest.mark.parametrize("bottom", [250, 400, 560])
+def test_a_watermark_hides_no_table(bottom):
+    def draft(canvas):
+        canvas.setFillGray(0.5, 0.15)
+        canvas.setFont("Helvetica-Bold", 130)
+        canvas.translate(297, 421)
+        canvas.rotate(45)
+        canvas.drawCentredString(0, -45, "DRAFT")
+
+    picture = table([RENTS[0], *RENTS[1:] * 2], GRID, widths=(240, 100, 100))
+    assert "picture-not-read" in codes(report(picture, bottom, on_it=draft), ocr=False)
+
+
+def test_a_caption_may_just_touch_its_picture():
+    def captions(canvas):
+        for step in range(60):
+            canvas.drawString(250, 388 + step / 10, "Cllr Ann Ash")
+
+    assert codes(report(Image.new("RGB", (200, 300), "lavender"), size=(100.1, 150), on_it=captions), ocr=False) == []
+
+
+def test_a_background_that_fills_its_page_is_not_judged():
+    page = report(table(PAGE_OF_RENTS, widths=(240, 100, 100)), 0, size=(595, 842), has_text=False, on_it=remarks)
+    assert codes(page) == []
+
+
+def test_a_picture_with_a_text_layer_is_not_reported():
+    def layer(canvas):
+        for row, cells in enumerate(PAGE_OF_RENTS):
+            canvas.drawString(85, 725 - 19 * row, " ".join(cells), mode=3)
+
+    page = report(table(PAGE_OF_RENTS, widths=(240, 100, 100)), on_it=layer, **WITH_MARGINS)
+    assert "picture-not-read" not in codes(page, ocr=False)
+
+
+def test_progress_does_not_wait_for_a_picture_under_text():
+    tint = Image.new("RGB", (9, 9), "lavender")
+    counted = []
+    (page,) = read(report(tint, size=(440, 200), on_it=remarks), ocr=False).pages
+    PageCounter(lambda done, _: counted.append(done), 1, "auto").count_unless_scanned(page)
+    assert counted == [1]
+
+
 SMALL = [["Year", "£m"], ["2030/31", "12.4"]]
 
 
 def test_a_doubtful_table_is_reported_and_not_read():
     (note,) = read(report(table(SMALL, widths=(46, 28)))).notes
     assert (note.code, round(note.box.bottom)) == ("picture-not-read", 442)
-    assert "no rules and few columns" in note.message
+    assert "few columns" in note.message
+
+
+def test_a_picture_that_was_read_with_its_page_is_not_reported(monkeypatch):
+    def read_scans(_, pages, *__, **___):
+        pages[0].confidence = 95.0
+        return []
+
+    monkeypatch.setattr("agendaparse.readers.pdf._read_scans", read_scans)
+    assert codes(report(table(SMALL, widths=(46, 28)))) == []
+
+
+@pytest.mark.parametrize(("bottom", "reported"), [(770, 0), (730, 1)], ids=["above the body", "at its top"])
+def test_in_the_header_of_a_page_a_doubtful_table_is_a_logo(bottom, reported):
+    assert len(codes(report(table(SMALL, widths=(46, 28)), bottom))) == reported
 
 
 @pytest.mark.needs("pictures")
@@ -201,6 +259,14 @@ def png(picture):
     return file.getvalue()
 
 
+def drawing(name, width, height):
+    return f"""<w:p><w:r><w:drawing>
+      <inline xmlns="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing">
+      <extent cx="{width * 12700}" cy="{height * 12700}"/>
+      <blip xmlns="http://schemas.openxmlformats.org/drawingml/2006/main" xmlns:r="{R}" r:embed="{name}"/>
+      </inline></w:drawing></w:r></w:p>"""
+
+
 def metafile(texts):
     """The types and sizes of an enhanced metafile's records: its header, texts and end."""
     records = [(1, 108), *[(84, 96)] * texts, (14, 20)]
@@ -221,10 +287,12 @@ def metafile(texts):
     ],
 )
 def test_a_word_file_reports_its_pictures_of_tables(name, content, width, is_reported):
-    drawing = f"""<w:p><w:r><w:drawing>
-      <inline xmlns="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing">
-      <extent cx="{width * 12700}" cy="{62 * 12700}"/>
-      <blip xmlns="http://schemas.openxmlformats.org/drawingml/2006/main" xmlns:r="{R}" r:embed="{name}"/>
-      </inline></w:drawing></w:r></w:p>"""
-    notes = read(docx(p("The rents are below.") + drawing, files={name: content()})).notes
+    notes = read(docx(p("The rents are below.") + drawing(name, width, 62), files={name: content()})).notes
     assert [note.message.split(" of ")[0] for note in notes] == (["Picture 1"] if is_reported else [])
+
+
+@pytest.mark.parametrize("is_first", [False, True])
+def test_in_a_word_file_a_doubtful_table_above_all_text_is_a_logo(is_first):
+    parts = [p("The rents are below."), drawing("small.png", 78, 40)]
+    file = docx("".join(parts[::-1] if is_first else parts), files={"small.png": png(table(SMALL, widths=(46, 28)))})
+    assert codes(file) == ([] if is_first else ["picture-not-read"])

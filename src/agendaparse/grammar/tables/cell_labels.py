@@ -74,7 +74,8 @@ def _name(row: Sequence[str], start: int | None, headers: Sequence[str]) -> str:
         words = [(column, text) for column, text in worded if not read_amount(text)]
         cells = [(column, text) for column, text in before if not _is_formatted_amount(text)] or words
     names = [text for _, text in cells if MAX_CODE_CHARS < len(text) <= MAX_LABEL_CHARS]
-    if cells and cells[0][0] == 0 and len(row[0]) <= MAX_CODE_CHARS and not any(map(str.isalpha, "".join(names))):
+    starts_with_code = bool(cells) and cells[0][0] == 0 and len(row[0]) <= MAX_CODE_CHARS
+    if starts_with_code and not any(map(str.isalpha, "".join(names))):
         names.insert(0, _with_header(*cells[0], headers))  # "Band A", before its share "6/9"
     if names or not cells:
         return SEPARATOR.join(names)

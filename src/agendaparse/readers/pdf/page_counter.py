@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from agendaparse.document import Page
-from agendaparse.readers.pdf.text_pictures import pasted_pictures
+from agendaparse.readers.pdf.text_pictures import is_under_text, pasted_pictures
 from agendaparse.readers.scan.selection import has_undecodable_text, is_garbled, needs_ocr
 from agendaparse.runtime.progress import Progress
 
@@ -40,4 +40,5 @@ class PageCounter:
 def _may_need_ocr(page: Page) -> bool:
     """A copier's text counts too, because it is judged only when all pages have been read."""
     garbled = is_garbled(page) or has_undecodable_text(page)
-    return needs_ocr(page, garbled=garbled, anew=True) or any(pasted_pictures(page))
+    has_picture = any(not is_under_text(box, page) for box in pasted_pictures(page))
+    return has_picture or needs_ocr(page, garbled=garbled, anew=True)

@@ -28,13 +28,15 @@ if TYPE_CHECKING:
 
 MIN_TEXT_WIDTH = 0.4  # share of the page's shorter side; a narrower picture of text is an address or a slogan
 MARGIN = 0.18  # share of the page height at the top and at the bottom where letterheads are
+HEADER = 0.07  # share of the page height that is above the text of its body
 MIN_SCAN_SIDES = (0.85, 0.95)  # shares of the page's two sides that a scan fills; its paper may have another shape
 MAX_LABEL_WORDS = 20
+MAX_LINE_HEIGHT_PT = 30.0  # a run with a higher box is a watermark, which hides little of what is in that box
 MIN_DESIGN_PAGES = 3  # that have a letterhead or a background in the same place
 MIN_SHADOW_OVERLAP = 0.7  # share of the area around both
 
 _UNREADABLE: dict[Content, str] = {
-    "doubtful table": "it has no rules and few columns, so it may be a logo",
+    "doubtful table": "it has few columns, so it may be a logo or a key",
     "sideways table": "it is a sideways table",
     "table beside a drawing": "it is a table beside a drawing",
 }
@@ -50,7 +52,7 @@ class TextPicture(NamedTuple):
     @property
     def why_unreadable(self) -> str | None:
         """Why OCR would give wrong text for it; None if it can be read."""
-        return "other text lies on it" if _is_under_text(self.box, self.page) else _UNREADABLE.get(self.content)
+        return "other text lies on it" if is_under_text(self.box, self.page) else _UNREADABLE.get(self.content)
 
     def not_read(self, reason: str) -> Notice:
         """The notice that its words are not in the result."""
@@ -76,20 +78,26 @@ def _with_text(page: Page, rendered: Sequence[tuple[Box, Image]]) -> list[TextPi
     contents = [(box, content_of(_without_text(picture, box, page))) for box, picture in rendered]
     if page.is_textless and all(content in (None, "text", "doubtful table") for _, content in contents):
         return []
-    return [
-        TextPicture(page, box, content)
-        for box, content in contents
-        if content and (content != "text" or _is_body_text(box, page))
-    ]
+    return [TextPicture(page, box, content) for box, content in contents if content and _counts(content, box, page)]
+
+
+def _counts(content: Content, box: Box, page: Page) -> bool:
+    if content == "doubtful table":
+        return box.top >= HEADER * page.height  # or it is the logo of a letterhead
+    return content != "text" or _is_body_text(box, page)
 
 
 def _without_text(picture: Image, box: Box, page: Page) -> Image:
     """Paint over the page's own text in the rendering of a box, so that only the picture is judged."""
     scale = picture.width / box.width
-    for run in (run for run in page.shown_runs if box.overlap(run.box)):
-        x0, top, x1, bottom = (round((edge - start) * scale) for edge, start in zip(run.box, box[:2] * 2, strict=True))
-        area = max(x0, 0), max(top, 0), min(x1, picture.width), min(bottom, picture.height)
-        picture.paste(background_level(picture.crop(area)), area)
+    for run in page.shown_runs:
+        if box.overlap(run.box) and min(run.box.width, run.box.height) <= MAX_LINE_HEIGHT_PT:
+            x0, top, x1, bottom = (
+                min(max(round((edge - start) * scale), 0), side)
+                for edge, start, side in zip(run.box, box[:2] * 2, picture.size * 2, strict=True)
+            )
+            area = x0, top, x1, bottom
+            picture.paste(background_level(picture.crop(area)), area)
     return picture
 
 
@@ -106,7 +114,7 @@ def _rendered(document: pypdfium2.PdfDocument, number: int, boxes: Sequence[Box]
 
 
 def pasted_pictures(page: Page) -> Iterator[Box]:
-    """The parts of a page that a picture has, if it could be a table and is no scan."""
+    """The parts of a page that a picture has, if it could be a table and is neither a scan nor a background."""
     if page.problem or not page.images:
         return
     joined = _joined_parts([image.box for image in page.images])
@@ -117,30 +125,34 @@ def pasted_pictures(page: Page) -> Iterator[Box]:
     is_in_strips = len(boxes) == 1 and not page.shapes
     if any(_is_scan(box, page) for box in boxes) or (page.has_outlined_text and not is_in_strips):
         return
-    yield from (box for box in boxes if may_be_table(box.width, box.height) and not _has_text_layer(box, page))
+    yield from (box for box in boxes if may_be_table(box.width, box.height) and not _is_background(box, page))
 
 
 def _runs_on(box: Box, page: Page) -> list[Run]:
     return [run for run in page.shown_runs if box.contains(run.box.mid_x, run.box.mid_y)]
 
 
-def _has_text_layer(box: Box, page: Page) -> bool:
-    return any(run.hidden for run in _runs_on(box, page))
+def _is_background(box: Box, page: Page) -> bool:
+    """Whether a picture has a text layer, or fills a page and is under its text."""
+    return any(run.hidden for run in _runs_on(box, page)) or (_fills_page(box, page) and is_under_text(box, page))
 
 
-def _is_under_text(box: Box, page: Page) -> bool:
+def is_under_text(box: Box, page: Page) -> bool:
     """Whether a picture has more of the page's text on it than a stamp or a label."""
     return sum(len(run.text.split()) for run in _runs_on(box, page)) > MAX_LABEL_WORDS
 
 
 def _may_be_page_design(box: Box, page: Page) -> bool:
-    return _is_in_margin(box, page) or _is_under_text(box, page)
+    return _is_in_margin(box, page) or is_under_text(box, page)
 
 
 def _is_scan(box: Box, page: Page) -> bool:
-    """Whether a picture fills a page that has no text of its own."""
+    return _fills_page(box, page) and page.is_textless
+
+
+def _fills_page(box: Box, page: Page) -> bool:
     shorter, longer = sorted((box.width / page.width, box.height / page.height))
-    return shorter >= MIN_SCAN_SIDES[0] and longer >= MIN_SCAN_SIDES[1] and page.is_textless
+    return shorter >= MIN_SCAN_SIDES[0] and longer >= MIN_SCAN_SIDES[1]
 
 
 def _is_in_margin(box: Box, page: Page) -> bool:

@@ -30,7 +30,7 @@ if TYPE_CHECKING:
     from PIL.Image import Image
 
 Content = Literal["table", "doubtful table", "sideways table", "table beside a drawing", "text"]
-"""What a picture shows. A "doubtful table" has no rules and few cells, so it could also be a logo or a list."""
+"""What a picture shows. A "doubtful table" is so small or narrow that it could also be a logo or a key."""
 
 SCALE = 2.0  # pixels in a point, which the lengths in pixels assume
 MAX_PIXELS = 2_000_000
@@ -43,10 +43,10 @@ MIN_TABLE_HEIGHT_SHARE = 0.22  # that is in rows with columns; a chart has those
 MIN_TABLE_SHARE = 0.4  # of the text that is in columns; the rest may be a title, headings and notes
 MIN_CELLS = 6
 MIN_TABLE_ASPECT = 12.5  # its width, in heights of its text; the letters of a logo are larger
-MAX_LOGO_LINES = 3
 MIN_RULES = 3  # above the header, below it and below the last row
-MIN_GRID = (3, 12)  # the columns and cells of a table without rules that is beside a drawing
+MIN_GRID = (3, 12)  # the columns and cells of a table that is sideways or beside a drawing
 MIN_WORD_ASPECT = 3
+MIN_FIGURE_ASPECT = 2.5  # as of "1,125"; the strokes of a signature have less
 USUAL_TEXT_PX = 12
 MIN_WORD_SHARE = 0.3  # of level text
 MIN_LARGE_TEXT_PX = 24
@@ -71,36 +71,26 @@ def content_of(picture: Image) -> Content | None:
         turned = picture.rotate(90, expand=True)
         turned_marks = find_marks(turned)
         if _word_share(turned_marks.segments) > max(level_share, MIN_WORD_SHARE):
-            return _sideways_content(picture, turned, turned_marks)
+            return _sideways_content(marks, turned, turned_marks)
     content = _level_content(picture, marks)
     if content in _TABLES and _text_height(marks.segments) >= MIN_LARGE_TEXT_PX:
         content = None  # the stems of large letters are taken for rules, and leave gaps that seem to be columns
-    if content == "table":
-        return "table beside a drawing" if _includes_chart(picture) else "table"
-    if _is_table_in_large_type(picture):
+    if content == "table" or _is_table_in_large_type(picture):
         return "table"
-    if any(_is_grid(picture, marks.within(part), part) for part in chain.from_iterable(_divisions(picture))):
-        return "table" if content == "text" else "table beside a drawing"
+    parts = [(marks.within(part), part) for part in _parts(picture)]
+    if any(_is_grid(picture, own) for own, _ in parts):
+        return "table" if content else "table beside a drawing"
+    if content is None and any(_is_ruled_table(picture, own, part) for own, part in parts):
+        return "doubtful table"
     return content
 
 
-def _sideways_content(picture: Image, turned: Image, turned_marks: Marks) -> Content | None:
-    if _is_grid(turned, turned_marks, _whole(turned)):
+def _sideways_content(marks: Marks, turned: Image, turned_marks: Marks) -> Content | None:
+    if _is_grid(turned, turned_marks):
         return "sideways table"
+    is_chart_with_upright_labels = has_axis(rows_of(marks.segments))
     has_columns = _level_content(turned, turned_marks) in _TABLES
-    return "doubtful table" if has_columns and not has_axis(_rows_in(picture)) else None  # a chart's upright labels
-
-
-def _includes_chart(picture: Image) -> bool:
-    """Whether the largest connected part has a chart's axis, in itself or with the labels on one side of it."""
-    parts: set[Box] = set()
-    for before, longest, after in _divisions(picture):
-        parts |= {longest, Box.around((before, longest)), Box.around((longest, after))}
-    return any(has_axis(_rows_in(picture.crop(part))) for part in parts if part.width and part.height)
-
-
-def _rows_in(picture: Image) -> Sequence[Row]:
-    return rows_of(find_marks(picture).segments)
+    return "doubtful table" if has_columns and not is_chart_with_upright_labels else None
 
 
 def _is_table_in_large_type(picture: Image) -> bool:
@@ -115,18 +105,27 @@ def _word_share(segments: Sequence[Box]) -> float:
 
 
 def _is_word(segment: Box) -> bool:
-    return segment.width >= MIN_WORD_ASPECT * max(segment.height, USUAL_TEXT_PX)
+    return _aspect(segment) >= MIN_WORD_ASPECT
 
 
-def _is_grid(picture: Image, marks: Marks, part: Box) -> bool:
-    """Whether marks are a table with rules, or with more columns and cells than a key or the labels of an axis."""
+def _aspect(segment: Box) -> float:
+    return segment.width / max(segment.height, USUAL_TEXT_PX)
+
+
+def _is_grid(picture: Image, marks: Marks) -> bool:
+    """Whether marks are a table with more columns and cells than a key, or the labels of an axis."""
     columns, cells = MIN_GRID
-    rows = rows_of(marks.segments)
-    in_columns = [row for row in _rows_in_columns(rows) if any(map(_is_word, row))]
-    lengths = [len(row) for row in in_columns if len(row) >= columns]
+    rows = _rows_in_columns(rows_of(marks.segments))
+    lengths = [len(row) for row in rows if len(row) >= columns and any(map(_is_word, row))]
     is_large = len(lengths) >= MIN_TEXT_LINES and sum(lengths) >= cells
-    is_ruled = len(in_columns) > len(rows) / 2 and _is_ruled(picture, marks.segments, part)
-    return (is_large or is_ruled) and _level_content(picture, marks) == "table"
+    return is_large and _level_content(picture, marks) == "table"
+
+
+def _is_ruled_table(picture: Image, marks: Marks, part: Box) -> bool:
+    """Whether a part has rules, and columns in most of its rows. The markers of a chart make columns in only a few."""
+    rows = rows_of(marks.segments)
+    has_columns = len(list(_rows_in_columns(rows))) > len(rows) / 2
+    return has_columns and _is_ruled(picture, marks.segments, part) and _level_content(picture, marks) == "table"
 
 
 def _is_ruled(picture: Image, segments: Iterable[Box], part: Box) -> bool:
@@ -139,14 +138,14 @@ def _whole(picture: Image) -> Box:
     return Box(0, 0, *picture.size)
 
 
-def _divisions(picture: Image) -> Iterator[list[Box]]:
-    """In each direction, the longest stretch that no blank divides, between the parts on either side of it."""
+def _parts(picture: Image) -> Iterator[Box]:
+    """In each direction, the longest stretch that no blank divides, and what is on either side of it."""
     paper = background_level(picture)
     across, down = picture.point([255 * (abs(level - paper) >= MIN_CONTRAST) for level in range(256)]).getprojection()
     for inked, edges in ((across, ("x0", "x1")), (down, ("top", "bottom"))):
         longest = max(stretches(inked, RULE_GAP_PX), key=lambda ends: ends[1] - ends[0], default=(0, 0))
-        spans = pairwise((0, *longest, len(inked)))
-        yield [_whole(picture)._replace(**dict(zip(edges, ends, strict=True))) for ends in spans]
+        for ends in pairwise((0, *longest, len(inked))):
+            yield _whole(picture)._replace(**dict(zip(edges, ends, strict=True)))
 
 
 def _level_content(picture: Image, marks: Marks) -> Content | None:
@@ -159,23 +158,27 @@ def _level_content(picture: Image, marks: Marks) -> Content | None:
         return None
     extent = Box.around(segments)
     text_height = _text_height(segments)
-    if in_columns := _table_rows(rows, extent):
-        is_unlike_logo = len(in_columns) > MAX_LOGO_LINES or extent.width >= MIN_TABLE_ASPECT * text_height
-        if is_unlike_logo and sum(map(len, in_columns)) >= MIN_CELLS:
-            return "table"
-        if any(map(_is_word, segments)):  # the strokes of a signature are no words
-            return "table" if _is_ruled(picture, segments, _whole(picture)) else "doubtful table"
-    is_text = len(rows) >= MIN_TEXT_LINES and length >= MIN_TEXT_ASPECT * text_height
-    return "text" if is_text and _height(rows) >= MIN_TEXT_HEIGHT_SHARE * extent.height else None
+    cells = _table_cells(rows, extent)
+    is_wide = extent.width >= MIN_TABLE_ASPECT * text_height
+    if len(cells) >= MIN_CELLS and is_wide:
+        return "table"
+    has_columns = bool(cells) and max(map(_aspect, segments)) >= MIN_FIGURE_ASPECT
+    if has_columns and _is_ruled(picture, segments, _whole(picture)):
+        return "table"
+    has_lines = len(rows) >= MIN_TEXT_LINES and length >= MIN_TEXT_ASPECT * text_height
+    is_text = has_lines and _height(rows) >= MIN_TEXT_HEIGHT_SHARE * extent.height
+    if has_columns and not (is_text and is_wide):  # numbered paragraphs have two columns too
+        return "doubtful table"
+    return "text" if is_text else None
 
 
-def _table_rows(rows: Sequence[Row], extent: Box) -> list[Row]:
-    """The rows that are in columns, if they have most of the text."""
+def _table_cells(rows: Sequence[Row], extent: Box) -> list[Box]:
+    """The cells of the rows that are in columns, if they have most of the text."""
     in_columns = list(_rows_in_columns(rows))
     cells = list(chain.from_iterable(in_columns))
     is_most = _area(cells) >= MIN_TABLE_SHARE * _area(chain.from_iterable(rows))
     is_high = _height(in_columns) >= MIN_TABLE_HEIGHT_SHARE * extent.height
-    return in_columns if is_most and is_high else []
+    return cells if is_most and is_high else []
 
 
 def _rows_in_columns(rows: Sequence[Row]) -> Iterator[Row]:

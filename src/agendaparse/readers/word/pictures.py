@@ -43,7 +43,8 @@ def pictured_tables(package: Package) -> Iterator[Notice]:
         if name not in looked_at and may_be_table(width, height):
             checkpoint()
             looked_at.add(name)
-            if _may_show_table(package, name, width, height):
+            is_letterhead = number == 1 and _is_above_text(blip)
+            if _may_show_table(package, name, width, height, is_letterhead=is_letterhead):
                 message = f"Picture {number} of the text may show a table, and was not read. Save the file as a PDF."
                 yield Notice("picture-not-read", message)
 
@@ -55,7 +56,11 @@ def _size(blip: Element) -> tuple[float, float]:
     return (0.0, 0.0) if extent is None else (points(extent.get("cx")), points(extent.get("cy")))
 
 
-def _may_show_table(package: Package, name: str, width: float, height: float) -> bool:
+def _is_above_text(blip: Element) -> bool:
+    return not blip.xpath("boolean(preceding::*[local-name() = 't'])")
+
+
+def _may_show_table(package: Package, name: str, width: float, height: float, *, is_letterhead: bool) -> bool:
     from PIL import Image  # slow to import
 
     if name.lower().endswith(_METAFILES):
@@ -73,7 +78,8 @@ def _may_show_table(package: Package, name: str, width: float, height: float) ->
         reraise_interruption(error)
         return False
     on_paper = Image.alpha_composite(Image.new("RGBA", size, "white"), printed)
-    return content_of(on_paper.convert("L")) not in (None, "text")
+    content = content_of(on_paper.convert("L"))
+    return not is_letterhead if content == "doubtful table" else content not in (None, "text")
 
 
 def _record_types(metafile: bytes) -> Iterator[int]:
