@@ -110,6 +110,7 @@ def pytest_configure(config: pytest.Config) -> None:
         # Without bytecode files, each of the many subprocesses would spend seconds compiling the library.
         patch.delenv("PYTHONDONTWRITEBYTECODE", raising=False)
         patch.setenv("OPENBLAS_NUM_THREADS", "1")  # NumPy's idle threads spin in every process
+        patch.setenv("OPENCV_FOR_THREADS_NUM", "1")  # and so do OpenCV's, while other workers need the processors
         patch.setenv("MATPLOTLIBRC", str(ROOT / "tests" / "matplotlibrc"))
     _count_ocr_pages()
     os.fsync = lambda _: None  # an archive has dozens of files, and no test can cut the power

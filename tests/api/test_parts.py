@@ -29,7 +29,7 @@ def test_a_part_has_the_values_of_a_full_parse_and_the_others_are_empty(part):
     assert set(pack.diagnostics) <= set(full.diagnostics)
 
 
-@pytest.mark.sample(every=2)
+@pytest.mark.release
 @pytest.mark.parametrize(
     "path", [path for path in shared_pdfs() if path.stem in ("pack", "budget-amendments")], ids=str
 )

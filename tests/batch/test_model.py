@@ -48,6 +48,7 @@ def read_by_model(tmp_path):
     return archive.sql("select count(*) from sections where list_contains(model_parts, 'items')").fetchall()[0][0]
 
 
+@pytest.mark.release
 def test_a_budget_stops_the_requests_and_the_next_run_resumes(run, tmp_path):
     with chat_server() as server:
         first = run(server, max_requests=3)

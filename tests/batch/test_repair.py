@@ -155,6 +155,7 @@ def test_results_that_may_still_arrive_are_given_up_only_on_request(batch, archi
     assert_same(archive, intact)
 
 
+@pytest.mark.sample(every=3)
 @extended
 @pytest.mark.parametrize("commits", [1, 3, 4])
 @pytest.mark.parametrize("lost", ["tables", "tables/reports"])

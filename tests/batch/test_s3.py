@@ -54,6 +54,7 @@ def s3_workers(bucket: str) -> Iterator[Local]:
     local.close()
 
 
+@pytest.mark.release
 def test_a_second_commit_sees_the_first(bucket: str, tmp_path: Path) -> None:
     store = open_store(f"{bucket}/{tmp_path.name}", create=True)
     small.add(store, "c1", small.packs()[-1:], failed=True)

@@ -16,6 +16,7 @@ return [...scrolling, ...[...document.querySelectorAll("main *")].filter(overflo
 """
 
 
+@pytest.mark.release
 @pytest.mark.parametrize(("width", "least"), [(1000, 600), (400, 200)])
 def test_a_view_beside_a_widget_has_a_width_and_unfolds_to_an_items_text(tmp_path, width, least):
     view = debate.pack().minutes[0]._repr_html_()

@@ -151,6 +151,7 @@ def test_a_server_does_not_collect_figures() -> None:
     pyplot.close("all")
 
 
+@pytest.mark.release
 def test_a_kernel_shows_each_plot_once(monkeypatch: pytest.MonkeyPatch) -> None:
     nbclient, nbformat = pytest.importorskip("nbclient"), pytest.importorskip("nbformat")
     monkeypatch.delenv("MPLBACKEND", raising=False)

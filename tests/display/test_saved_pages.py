@@ -292,6 +292,7 @@ def test_a_printout_has_what_was_asked_and_decided_and_its_files(browser, tmp_pa
     assert name in person.partition("Motions")[2].partition("Not found")[0]
 
 
+@pytest.mark.release
 @pytest.mark.extended
 @pytest.mark.browser
 def test_no_title_is_at_the_foot_of_a_sheet(browser, tmp_path):

@@ -43,6 +43,7 @@ def client(examples):
     thread.join()
 
 
+@pytest.mark.release
 @needs_ocr
 def test_concurrent_uploads_give_the_results_of_serial_parses(client):
     import psutil

@@ -42,6 +42,7 @@ def saved_as(form: str, file: Path, folder: Path) -> Path:
     return converted
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize(("paper", "pdf"), PAIRS, ids=lambda paper: paper.name)
 def test_a_word_file_scores_the_same_as_its_pdf(paper: Paper, pdf: Paper) -> None:
     assert scores_of(paper) == pytest.approx(scores_of(pdf), abs=TOLERANCE)

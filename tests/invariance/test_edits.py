@@ -105,7 +105,7 @@ def test_a_plan_without_its_report_needs_no_capitals():
     assert {table.agenda_item for table in pack.rag_tables} == {"6"}
 
 
-@pytest.mark.sample(every=15)
+@pytest.mark.release
 @pytest.mark.parametrize("write", [as_text, as_markdown])
 @pytest.mark.parametrize("path", sorted((FIXTURES / "plain").glob("*.txt")), ids=lambda path: path.stem)
 def test_combined_edits_of_the_plain_packs(path, write, request):

@@ -19,7 +19,7 @@ from tools.folders import FIXTURES
 pytestmark = pytest.mark.extended
 
 TESTS = Path(__file__).parents[1]
-PARTS = 4
+PARTS = 8
 
 
 def example_lines():

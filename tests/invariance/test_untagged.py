@@ -65,7 +65,7 @@ def test_a_fixture_gives_the_same_facts_without_tags(path: Path) -> None:
     assert_same_facts(path.with_stem(path.stem.removesuffix("-untagged")), parsed(path))
 
 
-@pytest.mark.sample(every=5)
+@pytest.mark.release
 @pytest.mark.parametrize("path", [p for p in shared_pdfs() if has_text(p)], ids=name_of)
 def test_a_real_paper_gives_the_same_facts_without_tags(path: Path) -> None:
     assert_same_facts(path, agendaparse.parse(untagged(path)))

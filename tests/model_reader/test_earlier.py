@@ -85,6 +85,7 @@ def long_model(request):
     return Scripted({"kind": "minutes", "items": items})(request)
 
 
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize(("then", "now"), [(3_000, 1_900), (1_900, 3_000), (3_000, 9_000), (2_400, 3_500)])
 def test_windows_that_have_moved(tmp_path, monkeypatch, then, now):
     monkeypatch.setattr(requests, "PAGE_CHARS", then)

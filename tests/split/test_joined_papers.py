@@ -39,6 +39,8 @@ def facts(*packs):
     return reports, minutes
 
 
+@pytest.mark.sample(every=5)
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("seed", range(4))
 @pytest.mark.parametrize("join", FORMATS)
 def test_a_paper_in_a_pack_gives_what_it_gives_alone(join, seed):

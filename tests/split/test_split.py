@@ -339,6 +339,7 @@ def pages(draw: st.DrawFn) -> list[PageLayout]:
     return built
 
 
+@pytest.mark.release
 @given(pages(), OUTLINES, ANY_RANGES)
 @settings(max_examples=300)
 def test_every_page_is_in_exactly_one_paper(

@@ -274,6 +274,7 @@ except agendaparse.UsageError as error:
 """
 
 
+@pytest.mark.release
 @pytest.mark.extended
 def test_with_pandas_alone_a_pack_gives_the_frames_of_an_archive(pack, tmp_path):
     packs = [pack, *map(agendaparse.parse_text, (MINUTES, DEBATE, DASHBOARD, SCORECARD, AGENDA))]

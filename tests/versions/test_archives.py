@@ -30,6 +30,7 @@ def stored_by(release, folder):
     return folder / "archive", json.loads((folder / "contents.json").read_text("utf8"))
 
 
+@pytest.mark.sample(every=4)
 @pytest.mark.parametrize("release", RELEASES[::-1])
 def test_a_released_archive_keeps_its_rows_and_columns(release, tmp_path):
     folder, before = stored_by(release, tmp_path)

@@ -2,10 +2,8 @@
 
 import pandas as pd
 
-import agendaparse
 from agendaparse.archive.councillors.listing import CouncillorList
 from agendaparse.archive.councillors.reading import read_councillors
-from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from tests.archive.papers import ELMBURY, archive_of, minutes
 
@@ -24,11 +22,7 @@ def vote(ayes, noes):
 
 def with_list(folder, papers, *rows, council=ELMBURY):
     """Each row has the first few of `COLUMNS`. Without rows, the archive has no list."""
-    archive = archive_of(folder, {f"{index}.md": text for index, text in enumerate(papers)})
-    if not rows:
-        return archive
-    frame = pd.DataFrame([dict(zip(COLUMNS, row, strict=False)) for row in rows]).assign(council=council)
-    store = open_store(folder)
-    CouncillorList(read_councillors(frame).councils).save(store)
-    update_links(store)
-    return agendaparse.open_archive(folder)
+    if rows:
+        frame = pd.DataFrame([dict(zip(COLUMNS, row, strict=False)) for row in rows]).assign(council=council)
+        CouncillorList(read_councillors(frame).councils).save(open_store(folder, create=True))
+    return archive_of(folder, {f"{index}.md": text for index, text in enumerate(papers)})

@@ -48,12 +48,14 @@ def test_a_list_is_remembered_and_replaced_and_is_only_for_the_papers_of_its_run
     assert (summary.parsed, parties) == (0, [(ELMBURY, "Green"), (ELMBURY, "Green"), (QUILLBY, "Quay")])
 
 
+@pytest.mark.release
 def test_a_list_without_councils_is_not_shared_by_two(run):
     with pytest.raises(UsageError, match=f"papers are of {ELMBURY} and {QUILLBY}"):
         run([ELMBURY, QUILLBY], "Tide")
     assert run([ELMBURY, QUILLBY], "Tide", council=QUILLBY)[1] == [(ELMBURY, None), (QUILLBY, "Tide")]
 
 
+@pytest.mark.release
 def test_a_list_follows_papers_whose_council_is_named_later(run):
     assert run([""], "Tide")[1] == [(None, "Tide")]
     assert run([""], council=QUILLBY)[1] == [(QUILLBY, "Tide")]

@@ -14,7 +14,7 @@ from tests.archive.linking.linked_archive import parsed
 from tests.batch.archives import assert_same
 from tests.matching.papers import agenda, minutes, report
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=3)]  # each case builds several archives
+pytestmark = [pytest.mark.extended, pytest.mark.sample(every=5)]  # each case builds several archives
 
 JUNE_4, JUNE_11 = (f"elmbury district council|cabinet|2030-06-{day}" for day in ("04", "11"))
 

@@ -10,7 +10,7 @@ from agendaparse.matching.papers import MeetingName
 from tests.archive.papers import archive_of, minutes
 from tests.batch.archives import assert_same
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=4)]  # each case builds several archives
+pytestmark = [pytest.mark.extended, pytest.mark.sample(every=8)]  # each case builds several archives
 
 HARNWELL = "Harnwell Parish Council"
 GROUPED = "Harnwell with Ambry Parish Council"

@@ -101,6 +101,7 @@ def test_every_table_is_available_to_the_first_query(folder: str) -> None:
             assert opened.sql("select count(*) from rag_rows where status = $s", {"s": "green"}).fetchall() == [(6,)]
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.extended
 @pytest.mark.parametrize("name", ["council=Elsewhere/ref=7", "packs [2031] *", "it's"])
 def test_special_characters_in_the_archive_path_have_no_effect(archive: Archive, tmp_path: Path, name: str) -> None:

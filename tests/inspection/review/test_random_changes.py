@@ -184,7 +184,7 @@ def differences(shown, parsed):
     return {} if shown == parsed else {"shown": shown, "parsed": parsed}
 
 
-@pytest.mark.sample(every=6)
+@pytest.mark.release
 @pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize("write", [joining.pdf, joining.word, html_with_table])
 def test_the_result_and_the_reopened_page_are_what_was_shown(user, write, seed):

@@ -14,6 +14,7 @@ ADDED = "minutes[0].attendance[0].person"
 TABLE = "minutes[0].items[0].tables[0]"
 
 
+@pytest.mark.release
 def test_cells_that_are_corrected_before_and_after_a_reload_are_both_kept(user):
     user.open()
     user.enter(f"{TABLE}.rows[0][0]", "Tar")
@@ -48,6 +49,7 @@ def test_a_page_with_corrections_reloads_as_it_was_last_saved(user):
     assert (pack.meeting.committee, pack.meeting.venue) == ("Harbour Committee", "The Quay")
 
 
+@pytest.mark.release
 def test_added_records_that_are_deleted_can_be_restored_after_a_reload(user):
     items = "minutes[0].items"
     user.open()

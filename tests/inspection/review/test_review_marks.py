@@ -87,6 +87,7 @@ def test_each_record_of_a_pack_marks_its_own_text(browser, tmp_path, write):
     assert_marks_own_decisions(browser)
 
 
+@pytest.mark.release
 def test_each_record_of_a_converted_real_pack_marks_its_own_text(browser, tmp_path, shared_packs):
     show(browser, tmp_path, shared_packs / "sevenoaks-2019-12-10/pack.md")
     assert_marks_own_text(browser, at_least=161)
