@@ -1,15 +1,14 @@
 """A paper that may be private is not sent, and `pages` opens nothing that the whole file closes."""
 
-from contextlib import closing
 from io import BytesIO
 
 import pytest
 from pikepdf import Pdf
-from pypdfium2 import PdfDocument
 
 import agendaparse
 from agendaparse import api
 from agendaparse.readers.scan.availability import ocr_missing
+from fixtures.render.damage import image_only
 from tests.batch.samples import shared_engine
 from tests.display.private_papers import AGENDA, EXCLUDED, PUBLIC, SECRET, minutes, report
 from tests.model_reader.samples import Scripted
@@ -110,14 +109,6 @@ def test_the_papers_of_later_items_are_not_all_read(monkeypatch, pages):
     assert len(PACK) < max(ends[-1]) < len(PACK) + len(MORE)
 
 
-def scanned(file):
-    """The same pages, with only a picture on each."""
-    with closing(PdfDocument(file)) as document:
-        first, *others = (page.render(scale=2).to_pil() for page in document)
-    first.save(scan := BytesIO(), "PDF", resolution=144, save_all=True, append_images=others)
-    return scan.getvalue()
-
-
 @pytest.mark.extended
 @pytest.mark.skipif(ocr_missing() is not None, reason="OCR is not installed")
 def test_another_scanned_page_closes_a_page_and_none_is_recognised_twice(monkeypatch):
@@ -126,7 +117,7 @@ def test_another_scanned_page_closes_a_page_and_none_is_recognised_twice(monkeyp
     recognised = []
     read_page = runner.read_page
     monkeypatch.setattr(runner, "read_page", lambda *given: recognised.append(given[0]) or read_page(*given))
-    pack = agendaparse.parse(scanned(pdf(*MINUTES)), pages="2")
+    pack = agendaparse.parse(image_only(pdf(*MINUTES), dpi=144), pages="2")
     assert SECRET in pack.to_markdown()
     assert [section.exempt for section in pack.sections] == [True]
     assert sorted(recognised) == [1, 2]

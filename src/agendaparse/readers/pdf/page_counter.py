@@ -40,5 +40,6 @@ class PageCounter:
 def _may_need_ocr(page: Page) -> bool:
     """A copier's text counts too, because it is judged only when all pages have been read."""
     garbled = is_garbled(page) or has_undecodable_text(page)
-    has_picture = any(not is_under_text(box, page) for box in pasted_pictures(page))
-    return has_picture or needs_ocr(page, garbled=garbled, anew=True)
+    if needs_ocr(page, garbled=garbled, anew=True):
+        return True
+    return any(not is_under_text(box, page) for box in pasted_pictures(page))

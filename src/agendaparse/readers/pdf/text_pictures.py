@@ -89,16 +89,19 @@ def _counts(content: Content, box: Box, page: Page) -> bool:
 
 def _without_text(picture: Image, box: Box, page: Page) -> Image:
     """Paint over the page's own text in the rendering of a box, so that only the picture is judged."""
-    scale = picture.width / box.width
     for run in page.shown_runs:
         if box.overlap(run.box) and min(run.box.width, run.box.height) <= MAX_LINE_HEIGHT_PT:
-            x0, top, x1, bottom = (
-                min(max(round((edge - start) * scale), 0), side)
-                for edge, start, side in zip(run.box, box[:2] * 2, picture.size * 2, strict=True)
-            )
-            area = x0, top, x1, bottom
+            area = _pixels_of(run.box, box, picture)
             picture.paste(background_level(picture.crop(area)), area)
     return picture
+
+
+def _pixels_of(part: Box, box: Box, picture: Image) -> tuple[int, int, int, int]:
+    """Where a part of the page is in the rendering of a box, cut off at its edges."""
+    scale = picture.width / box.width
+    x0, x1 = (min(max(round((x - box.x0) * scale), 0), picture.width) for x in (part.x0, part.x1))
+    top, bottom = (min(max(round((y - box.top) * scale), 0), picture.height) for y in (part.top, part.bottom))
+    return x0, top, x1, bottom
 
 
 def _rendered(document: pypdfium2.PdfDocument, number: int, boxes: Sequence[Box]) -> list[tuple[Box, Image]]:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import io
 import struct
 from collections.abc import Iterator
-from itertools import islice
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Notice
@@ -64,8 +63,7 @@ def _may_show_table(package: Package, name: str, width: float, height: float, *,
     from PIL import Image  # slow to import
 
     if name.lower().endswith(_METAFILES):
-        types = list(islice(_record_types(package.content(name) or b""), MAX_METAFILE_RECORDS))
-        return width >= MIN_METAFILE_WIDTH or types.count(_EMF_TEXT) >= MIN_METAFILE_TEXTS
+        return width >= MIN_METAFILE_WIDTH or _count_texts(package.content(name) or b"") >= MIN_METAFILE_TEXTS
     scale = min(SCALE, (MAX_PIXELS / (width * height)) ** 0.5)
     size = max(round(width * scale), 1), max(round(height * scale), 1)
     try:
@@ -82,10 +80,13 @@ def _may_show_table(package: Package, name: str, width: float, height: float, *,
     return not is_letterhead if content == "doubtful table" else content not in (None, "text")
 
 
-def _record_types(metafile: bytes) -> Iterator[int]:
-    """The type of each record of an enhanced metafile. The caller limits their number."""
-    start = 0
-    while start + _EMF_RECORD.size <= len(metafile):
+def _count_texts(metafile: bytes) -> int:
+    """The number of texts that the first records of an enhanced metafile draw."""
+    count = start = 0
+    for _ in range(MAX_METAFILE_RECORDS):
+        if start + _EMF_RECORD.size > len(metafile):
+            break
         kind, size = _EMF_RECORD.unpack_from(metafile, start)
-        yield kind
+        count += kind == _EMF_TEXT
         start += size
+    return count
