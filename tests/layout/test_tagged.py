@@ -23,10 +23,18 @@ def test_headings_and_paragraphs_keep_their_roles() -> None:
     assert (second.kind, second.text, second.tag) == ("paragraph", "One line and another far below", "P")
 
 
-def test_reading_order_follows_the_structure_tree() -> None:
-    runs = [marked("second", 1, 150), marked("first", 0, 300)]
+@pytest.mark.parametrize(("left", "order"), [(72, ["Upper", "Lower"]), (400, ["Lower", "Upper"])])
+def test_the_page_orders_a_column_and_the_tags_order_the_columns(left, order) -> None:
+    runs = [marked("Lower", 0, 300), marked("Upper", 1, 150, x=left)]
     (only,) = layout_pages(page(runs), tags=[tag("P", 0), tag("P", 1)])
-    assert texts(only) == ["first", "second"]
+    assert texts(only) == order
+
+
+def test_a_paragraph_that_starts_a_page_comes_before_the_list_that_is_tagged_first() -> None:
+    printed = ["The pier is let.", "Legal advice", "A lease is needed.", "Risks", "There are none."]
+    runs = [marked(text, index, 200 + 30 * index) for index, text in enumerate(printed)]
+    tags = [tag("L", tag("LI", 1), tag("LI", 3)), tag("P", 0), tag("P", 2), tag("P", 4)]
+    assert texts(layout_pages(page(runs), tags=tags)[0]) == printed
 
 
 def test_a_list_item_with_its_label() -> None:
