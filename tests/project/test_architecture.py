@@ -167,10 +167,14 @@ def test_modules_that_are_named_in_strings_exist() -> None:
 
 
 def test_layout_knows_nothing_about_meetings() -> None:
-    """Layout may use the grammar of any document. It gets the words of meetings in a `Wording`."""
+    """Layout may use the grammar of any document. It gets the words of meetings in a `Wording`.
+
+    The rules for a header may also use the words of any table, such as those for money and colours.
+    """
     general = (
         "dates", "lazy_regex", "line_breaks", "numbers.examples", "numbers.labels", "numbers.pages", "sentences",
         "tables.periods", "tables.typed_rows", "text", "text_widths", "values", "vocabulary", "furniture.lines",
+        "numbers.amounts", "numbers.units", "tables.columns",
     )  # fmt: skip
     allowed = tuple(f"{module}." for module in existing_modules(*(f"grammar.{name}" for name in general)))
     found = [
@@ -180,6 +184,7 @@ def test_layout_knows_nothing_about_meetings() -> None:
         if isinstance(node, ast.ImportFrom)
         for path in (f"{node.module}.{alias.name}." for alias in node.names)
         if path.startswith("agendaparse.grammar.") and not path.startswith(allowed)
+        if not (name.endswith("tables/header_rows.py") and path.startswith("agendaparse.grammar.tables."))
     ]
     assert found == []
 

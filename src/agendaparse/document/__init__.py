@@ -15,6 +15,7 @@ from agendaparse.document.blocks import (
     Line,
     Segment,
     Table,
+    TableHeader,
 )
 from agendaparse.document.content import Image, Link, Run, Shape, SourceLine, Style
 from agendaparse.document.geometry import Box
@@ -54,5 +55,6 @@ __all__ = [
     "Spans",
     "Style",
     "Table",
+    "TableHeader",
     "Tag",
 ]

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, fields, replace
 from functools import cached_property, lru_cache
 from operator import attrgetter
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from agendaparse.document.content import Run, Shape, SourceLine, Style
 from agendaparse.document.geometry import Box
@@ -332,6 +332,20 @@ class Cell:
 Given = Literal["start", "continuation"]
 
 
+class TableHeader(NamedTuple):
+    """The top of a table.
+
+    Attributes:
+        captions: The captions, which span the whole table.
+        columns: The header of each column, with its levels joined; empty for a column without one.
+        rows: The number of rows that they take.
+    """
+
+    captions: tuple[str, ...]
+    columns: tuple[str, ...]
+    rows: int
+
+
 @dataclass(eq=False)
 class Table:
     """A grid of cells.
@@ -343,6 +357,7 @@ class Table:
         pages: The PDF pages it is on.
         box: Its bounding box on its first page.
         given: For a table that another library read, whether it continues the one before without a header; else None.
+        header: Its header, once `header_of` in layout has decided it. A changed copy of the table starts without one.
     """
 
     cells: list[Cell]
@@ -351,6 +366,7 @@ class Table:
     pages: tuple[int | None, ...] = (None,)
     box: Box | None = None
     given: Given | None = None
+    header: TableHeader | None = field(default=None, init=False, repr=False)
 
     @cached_property
     def rows(self) -> list[list[Cell]]:

@@ -12,10 +12,11 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.common.printed_tables import has_traffic_lights, read_header, table_text, visible_text
+from agendaparse.extractors.common.printed_tables import has_traffic_lights, table_text, visible_text
 from agendaparse.extractors.page_breaks import with_page_breaks
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.layout.labels import is_label
+from agendaparse.layout.tables.header_rows import header_of
 from agendaparse.split import Paper
 
 MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action
@@ -69,7 +70,7 @@ def _is_frame(table: Table, *, headed_frames: bool) -> bool:
         return True
     if widest > MAX_FRAME_COLUMNS:
         return False
-    if (not headed_frames or _has_column_of_sums(rows)) and len(rows[0]) > 1 and read_header(table).rows:
+    if (not headed_frames or _has_column_of_sums(rows)) and len(rows[0]) > 1 and header_of(table).rows:
         return False
     return _has_numbered_paragraphs(rows) or _has_prose_column(table)
 
@@ -195,7 +196,7 @@ def _spans_pages(where: Sequence[models.Where]) -> bool:
 def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     """Convert a table. Unlike in a report's tables, a cell that spans rows is kept once, in its first row."""
     where = ctx.where(grid)
-    header = read_header(grid)
+    header = header_of(grid)
     columns = _without_needless_repeats(header.columns, grid.rows[len(header.captions) : header.rows])
     text = table_text(grid, header._replace(columns=columns), grid.rows[header.rows :])
     table = text.to_record(where)

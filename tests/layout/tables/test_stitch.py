@@ -8,7 +8,7 @@ from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.page_breaks import continues_paragraph
 from agendaparse.layout.tables.cut_rows import join_cells
-from agendaparse.layout.tables.header_rows import count_header_rows
+from agendaparse.layout.tables.header_repairs import count_header_rows
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.split.paper import TABLE_WORDING

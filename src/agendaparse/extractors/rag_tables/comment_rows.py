@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 
 from agendaparse.document import Cell
-from agendaparse.extractors.common.printed_tables import is_heading_row
 from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.card_labels import MAX_LABEL
@@ -11,6 +10,7 @@ from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.text import fold
+from agendaparse.layout.tables.header_rows import is_heading_row
 
 _COMMENT_LABEL = regex.compile(
     r"""(?: (?:latest|performance|service|management|q[1-4]) \ )?                 # "Q2 update"

@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from agendaparse.document import Block, Cell
-from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader
+from agendaparse.document import Block, Cell, TableHeader
+from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.columns import PROSE_WORDS, is_value
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.grammar import lazy_regex as regex

@@ -5,8 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import accumulate, pairwise
 
-from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.extractors.common.printed_tables import TableHeader
+from agendaparse.document import Block, Cell, Item, Table, TableHeader
 from agendaparse.extractors.rag_tables.cell_status import CellStatus, read_cell
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import find_header, names_columns

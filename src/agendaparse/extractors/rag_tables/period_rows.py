@@ -5,7 +5,8 @@ The measure is named either to the left of its periods, or once for the whole ta
 
 from collections.abc import Sequence
 
-from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells, TableHeader
+from agendaparse.document import TableHeader
+from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.columns import oldest_first
 from agendaparse.grammar.tables.colours import GRADES

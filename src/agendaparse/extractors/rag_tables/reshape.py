@@ -4,8 +4,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import pairwise, product
 
-from agendaparse.document import Block, Cell, Table
-from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, visible_text
+from agendaparse.document import Block, Cell, Table, TableHeader
+from agendaparse.extractors.common.printed_tables import BodyRow, visible_text
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, light_in
 from agendaparse.extractors.rag_tables.compound import split_compound_columns

@@ -9,17 +9,8 @@ from dataclasses import dataclass, field, replace
 from functools import reduce
 from itertools import pairwise, takewhile
 
-from agendaparse.document import Cell, Table
-from agendaparse.extractors.common.printed_tables import (
-    BodyRow,
-    TableHeader,
-    cells_by_column,
-    has_content,
-    is_heading_row,
-    is_labelled_heading_row,
-    read_header,
-    visible_text,
-)
+from agendaparse.document import Cell, Table, TableHeader
+from agendaparse.extractors.common.printed_tables import BodyRow, cells_by_column, has_content, visible_text
 from agendaparse.extractors.rag_tables.cells import fill_status, light_in
 from agendaparse.extractors.rag_tables.comment_rows import (
     MIN_COMMENT_WORDS,
@@ -37,6 +28,7 @@ from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.tables.status import has_words, rag_grade, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.cut_rows import join_cells
+from agendaparse.layout.tables.header_rows import header_of, is_heading_row, is_labelled_heading_row
 
 HeadedRows = tuple[TableHeader, list[BodyRow]]
 COMMENTARY = "Commentary"
@@ -76,7 +68,7 @@ def _is_status_value(cell: Cell, row: Sequence[Cell]) -> bool:
 
 def find_header(table: Table) -> TableHeader:
     """The table's header, which may start below title rows and may have a second level that is not emphasised."""
-    header = read_header(table)
+    header = header_of(table)
     if _has_banner(table):
         banner = " ".join(cell.text for cell in table.rows[0])
         header = TableHeader((banner,), _joined_headers([""] * table.width, table.rows[1]), 2)

@@ -4,8 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice
 
-from agendaparse.document import Cell, Table
-from agendaparse.extractors.common.printed_tables import TableHeader
+from agendaparse.document import Cell, Table, TableHeader
 from agendaparse.extractors.rag_tables.rows import find_header, names_columns, repeats_header
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.status_keys import KEY_HEADING

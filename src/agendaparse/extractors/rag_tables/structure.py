@@ -5,8 +5,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from weakref import WeakKeyDictionary
 
-from agendaparse.document import Cell, Table
-from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
+from agendaparse.document import Cell, Table, TableHeader
+from agendaparse.extractors.common.printed_tables import BodyRow, has_content
 from agendaparse.extractors.rag_tables.cards.from_forms import is_plain_form
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.charts import is_chart

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.extractors.common.printed_tables import cells_by_column, is_heading_row
+from agendaparse.extractors.common.printed_tables import cells_by_column
 from agendaparse.extractors.work_plans.header import MEETING_NUMBER, PlanHeader, header_by_content, is_dated_header
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import continues_title, ends_mid_phrase
@@ -22,6 +22,7 @@ from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.layout.margins import next_word_fitted
 from agendaparse.layout.tables.cut_rows import join_cells
+from agendaparse.layout.tables.header_rows import is_heading_row
 
 _SEVERAL = regex.compile(
     r"\b(?:items|topics|reports|matters|issues|subjects|business$|agenda$)|\(s\)", regex.IGNORECASE

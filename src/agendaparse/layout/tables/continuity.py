@@ -10,7 +10,7 @@ from itertools import takewhile
 
 from agendaparse.document import Cell, Table
 from agendaparse.layout.tables.columns import is_figure, is_numeric, is_whole_amount
-from agendaparse.layout.tables.header_rows import MIN_HEADERS, count_header_rows, count_repeated_rows
+from agendaparse.layout.tables.header_repairs import MIN_HEADERS, count_header_rows, count_repeated_rows
 from agendaparse.layout.wording import Wording
 
 _YEAR_OR_UNIT = re.compile(r"\b20\d\d|[£%](?! ?[1-9])")

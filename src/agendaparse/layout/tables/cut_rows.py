@@ -10,7 +10,7 @@ from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.page_breaks import continues_paragraph, join_blocks
 from agendaparse.layout.tables.columns import is_numeric
-from agendaparse.layout.tables.header_rows import count_header_rows
+from agendaparse.layout.tables.header_repairs import count_header_rows
 
 USUAL_SHARE = 0.75  # of the rows fill a "usual" column
 MOSTLY_EMPTY = 0.6  # share of the usual columns that are empty in a row that is clearly a second half

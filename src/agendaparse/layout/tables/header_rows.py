@@ -1,158 +1,374 @@
-"""How many header rows a table has, which of their cells are one, and whether its continuation repeats them."""
+"""Decide which rows of a table are its captions and its column headers."""
 
-import re
 from collections.abc import Sequence
-from dataclasses import replace
-from itertools import pairwise, takewhile
+from functools import lru_cache
+from itertools import groupby, islice
+from math import ceil
+from string import ascii_lowercase
 
-from agendaparse.document import Block, Cell, Table
-from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.tables.columns import is_amount, is_figure, is_numeric
-from agendaparse.utils.grouping import group_consecutive
+from agendaparse.document import Cell, Table, TableHeader
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.units import names_unit, unit_of
+from agendaparse.grammar.tables.colours import GRADES, name_colour
+from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header
+from agendaparse.grammar.tables.money_columns import is_row_of_units, names_money
+from agendaparse.grammar.tables.payments import has_money
+from agendaparse.grammar.tables.periods import is_period
+from agendaparse.grammar.tables.status import COLOUR_WORDS
+from agendaparse.grammar.values import has_digits
+from agendaparse.layout.tables.stacked_rows import is_stack
+from agendaparse.utils.grouping import group_by
 
-MAX_HEADER_ROWS = 4
-MIN_HEADERS = 3  # texts in a row that names columns, unlike a title or a field with its label
-IDENTICAL_SHARE = 0.4  # of the columns of a repeated header; the others may have lost their first lines
+YEAR = regex.compile(
+    r"""(?: (?:19|20) \d\d ) (?: \s* [-/–] \s* (?: (?:19|20)? \d\d ) )?  # "2031", "2031/32"
+      | q[1-4] .*                                                        # "Q2 2031"
+      | \d{1,2} / \d{1,2} / \d{2,4}                                      # "31/3/2032"
+    """,
+    regex.IX,
+)
+_FINANCIAL_YEAR = regex.compile(r"20\d\d ?[-/–] ?(?:20)?\d\d")
+_NINTHS = regex.compile(r"\d\d?/9")  # the ratio of a council tax band to band D, but in a first row a date
+_DATE = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}")
+_DOTTED_DATE = regex.compile(r"\d\d?\.\d\d?\.(?:20)?\d\d")  # which otherwise passes for a figure
+# The space before the last letters of a word that wrapped: "Referenc e", "Amou nt", but not "Paid to" or "Hire a hall".
+_BREAK_IN_WORD = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstvwxz]{2})(?:\s|$))")
+_NO_FIGURE = regex.compile(r"(?i)[-–—]|n/?a|nil|none|tb[acd]|free(?: of charge)?|no (?:charge|fee|cost)")
+_AMOUNT = regex.compile(r"[-(]?(?:\d{1,3}(?:,\d{3})+(?:\.\d+)?|(?:0|\d{3,9})\.\d+)\)?")  # unlike "1.2" or "31.03"
+_GROUP_LABEL = regex.compile(
+    r"(?:\p{L}{1,12} ?){0,2}\d\d?(?:\.\d\d?)?[.:)]?|(?:\p{L}{1,12} )?\p{Lu}[.:)]?"
+)  # "2", "Aim B"
+_COLUMN_NUMBER = regex.compile(r"[(\[]?(\d\d?|[A-Za-z])[)\]]?(?: £.{0,5}| ?=.*)?")  # "(2)", "b £000", "(3) = (1) + (2)"
+MAX_HEADER_ROWS = 3
+MAX_ROWS_TO_UNITS = 7  # in a header that ends with a row of units
+MAX_TITLE_ROWS = 12  # above the header of a spreadsheet
+MIN_HEADERS = 3  # in the row below them
+MIN_CAPTION_COLUMNS = 4
+MAX_GROUP_WORDS = 25  # of the heading of a group of rows
+MAX_HEADER_WORDS = 5  # of a header that is not one of the usual ones
+SAMPLE_ROWS = 12  # that show which columns hold figures
+NUMERIC_SHARE = 0.4  # of the cells in a table of numbers
 
-_SERIAL = re.compile(r"\b(?:[A-Z]?\d\d?(?:\.\d\d?)?[A-Za-z]?|[A-Z])\b")  # "2", "2a", "A1", "B"
+
+def header_of(table: Table) -> TableHeader:
+    """The captions and column headers of a table. They are decided when they are first needed, and stored on it."""
+    if table.header is None:
+        table.header = _find_header(table.rows, table.width)
+    return table.header
 
 
-def count_header_rows(table: Table) -> int:
-    """How many rows at the top are headers, by their tags, or else by their fill or bold text; 0 if none is."""
-    top = table.rows[:MAX_HEADER_ROWS]
-    if tagged := list(takewhile(lambda row: row and all(cell.header for cell in row), top)):
-        return len(tagged)
-    count = _count_emphasised(top, table.width) if top else 0
-    spanned = max((cell.row + cell.rowspan for row in top[:count] for cell in row), default=0)
-    return min(max(count, spanned), MAX_HEADER_ROWS, len(table.rows) - 1) if count else 0
-
-
-def _count_emphasised(rows: Sequence[Sequence[Cell]], width: int) -> int:
-    """How many rows have the first row's fill or, if it has none, are bold."""
-    fills = {cell.fill for cell in rows[0]}
-    fill = fills.pop() if len(fills) == 1 else None
-    for count, row in enumerate(rows):
-        if not row or (count and len(row) == 1 < width):  # one cell across the table is the heading of a group
-            return count
+def _find_header(rows: Sequence[Sequence[Cell]], width: int) -> TableHeader:
+    count = _count_header_rows(rows)
+    titles = _count_title_rows(rows)
+    if titles and (below := _find_header(rows[titles:], width)).rows and titles + below.rows >= count:
+        texts = [cell.text for row in rows[:titles] for cell in row if cell.text]
+        return TableHeader((*texts, *below.captions), below.columns, titles + below.rows)
+    captions: list[str] = []
+    for row in rows[:count]:
         filled = [cell for cell in row if cell.text]
-        bold = bool(filled) and all(cell.bold for cell in filled)
-        if not (bold if fill is None else all(cell.fill == fill for cell in row)):
-            return count
-    return len(rows)
+        if len(filled) != 1 or not _is_caption(filled[0], rows, is_last=len(captions) == count - 1):
+            break
+        captions.append(filled[0].text)
+    levels: list[list[str]] = [[] for _ in range(width)]
+    for cell in (cell for row in rows[len(captions) : count] for cell in row):
+        for texts in levels[cell.column : cell.column + cell.colspan]:
+            texts.append(cell.text)
+    return TableHeader(tuple(captions), tuple(map(_column_name, levels)), count)
 
 
-def without_false_header(table: Table) -> Table:
-    """The table without the header tags of rows that are entries. Word tags any first row so, and sometimes all."""
-    top = table.rows[: MAX_HEADER_ROWS + 1]
-    tagged = takewhile(lambda pair: all(cell.header for cell in pair[0] if cell.text), pairwise(top))
-    first = next((number for number, (row, below) in enumerate(tagged) if _is_entry(row, below)), None)
-    if first is None:
-        return table
-    return replace(table, cells=[replace(cell, header=False) if cell.row >= first else cell for cell in table.cells])
+def _count_title_rows(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows are above the first that can head figures, as the titles in a spreadsheet's gridlines are."""
+    sizes: list[int] = []  # the number of texts in each
+    for row in rows[: MAX_TITLE_ROWS + 1]:
+        size = sum(bool(cell.text) for cell in row)
+        if size >= MIN_HEADERS:
+            break
+        if has_figure(row) or _has_one_status(row):
+            return 0
+        sizes.append(size)
+    count = len(sizes)
+    if not 0 < count <= MAX_TITLE_ROWS:
+        return 0
+    figures = next(filter(has_figure, rows[count + 1 : count + MAX_ROWS_TO_UNITS]), None)
+    if figures is None:
+        return 0
+    if sizes[0] > 1 and sizes[-1]:  # a header or the first field of a form, unless a blank row sets it apart
+        return 0
+    return count - 1 if _is_upper_line(rows[count - 1], rows[count], figures) else count
 
 
-def _is_entry(row: Sequence[Cell], below: Sequence[Cell]) -> bool:
-    """Whether a row does not stand out from the next, and has the same kind of label or an amount in the same place."""
-    if not row or [(cell.column, cell.colspan) for cell in row] != [(cell.column, cell.colspan) for cell in below]:
+def _is_upper_line(row: Sequence[Cell], header: Sequence[Cell], figures: Sequence[Cell]) -> bool:
+    """Whether the row above a header is part of it, given the first row of figures. A title starts above words."""
+    filled = [cell for cell in row if cell.text]
+    if not filled:
         return False
-    pairs = list(zip(row, below, strict=True))
-    if any(_stands_out(upper, lower) for upper, lower in pairs):
+    if not header[0].text or any(cell.rowspan > 1 for cell in filled):
+        return True
+    if filled[0].column > 1 and not _spans_table(row):
+        return True
+    if filled[0].column == 0:  # it may head the labels, beside the header of a group of columns
+        filled = [cell for cell in filled if cell.colspan > 1 and cell.bold == header[0].bold]
+    with_words = {0, *(cell.column for cell in figures if cell.text and not _is_numeric(cell))}
+    return any(cell.column not in with_words for cell in filled)
+
+
+def _is_caption(cell: Cell, rows: Sequence[Sequence[Cell]], *, is_last: bool) -> bool:
+    """Whether the only text of a header row spans the table, or its first columns above the other headers."""
+    is_tab = cell.column == 0 and cell.rowspan == 1 and cell.colspan >= MIN_CAPTION_COLUMNS and not is_last
+    spanned = range(cell.column, cell.column + cell.colspan)
+    outside = (other for row in rows for other in row if other.column not in spanned)
+    return is_tab or (cell.colspan > 1 and not any(other.text for other in outside))  # an empty column is a margin
+
+
+def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows at the top are captions or name the columns."""
+    count = _count_marked_rows(rows)
+    first = next((n for n, row in enumerate(rows[:MAX_HEADER_ROWS]) if sum(bool(cell.text) for cell in row) > 1), 0)
+    if count <= first < len(rows) - 1 and (_names_columns(rows[first]) or _heads_money(rows[first:])):
+        count = first + 1
+    count = max(count, _count_rows_to_units(rows))
+    above_numbers = _count_rows_above_numbers(rows)
+    if above_numbers > count and _has_many_numbers(rows[above_numbers:]):
+        count = above_numbers
+    if 0 < count < len(rows) - 1 and _numbers_columns(rows[count]):
+        count += 1
+    while _continues_header(rows, count):
+        count += 1
+    if count == 1 and _is_only_heading(rows):
+        return count
+    while count and _heads_group(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
+        count -= 1  # the heading of the first group, unless it is a caption above the column headers
+    if count > first + 1 and is_labelled_heading_row(rows[count - 1]):
+        count -= 1
+    return count
+
+
+def _numbers_columns(row: Sequence[Cell]) -> bool:
+    """Whether a row only counts the columns: "(1) (2) (3)", "a b c"."""
+    matches = [_COLUMN_NUMBER.fullmatch(cell.text) for cell in row if cell.text]
+    marks = [match[1].lower() for match in matches if match]
+    if len(marks) < max(len(matches), MIN_HEADERS):
         return False
-    has_amount = any(is_amount(upper.text) and is_figure(lower.text) for upper, lower in pairs)
-    return has_amount or _are_in_series(row[0].text, below[0].text)
+    return marks in ([str(number) for number in range(1, len(marks) + 1)], list(ascii_lowercase[: len(marks)]))
 
 
-def _stands_out(cell: Cell, below: Cell) -> bool:
-    return (cell.bold and bool(below.text) and not below.bold) or cell.fill not in (None, below.fill)
+def _continues_header(rows: Sequence[Sequence[Cell]], index: int) -> bool:
+    """Whether the row after a header has words above the figures, and no label: "£m above budget".
 
-
-def _are_in_series(text: str, below: str) -> bool:
-    """Whether two labels differ only in their number or letter: "Appendix 1" and "Appendix 2a"."""
-    return text != below and _SERIAL.search(text) is not None and _SERIAL.sub("#", text) == _SERIAL.sub("#", below)
-
-
-def join_group_headers(cells: list[Cell]) -> list[Cell]:
-    """Merge the cells of a first row that are drawn as one, above headers that are drawn apart.
-
-    To avoid merged cells, an author may hide the rules between some, and spread the header of their group over them.
-    One such group is not enough, because it may be a row of ordinary headers on a band of colour.
+    It may have a label if the row above only names groups of columns.
     """
-    first, second = ([cell for cell in cells if cell.row == row] for row in (0, 1))
-    groups = list(group_consecutive(first, lambda group, cell: cell.box is not None and cell.box == group[0].box))
-    if sum(len(group) > 1 for group in groups) < 2:
-        return cells
-    if len({cell.box for cell in second}) < len(first) or any(is_numeric(cell.text) for cell in second):
-        return cells
-    return [*map(_merged, groups), *(cell for cell in cells if cell.row)]
+    if index >= min(MAX_ROWS_TO_UNITS, len(rows) - 1) or has_figure(rows[index]) or _has_one_status(rows[index]):
+        return False
+    names = [cell for cell in rows[index] if cell.text and cell.column]
+    if not names or any(_NO_FIGURE.fullmatch(cell.text) for cell in names):
+        return False
+    if any(cell.text for cell in rows[index] if not cell.column):
+        above = [cell for cell in rows[index - 1] if cell.text] if index else []
+        if len(names) < 2 or not above or not all(cell.column and cell.colspan > 1 for cell in above):
+            return False
+    figures = figure_columns(rows[index + 1 :])
+    return 2 * sum(not figures.isdisjoint(range(c.column, c.column + c.colspan)) for c in names) > len(names)
 
 
-def _merged(cells: Sequence[Cell]) -> Cell:
-    blocks = [block for cell in cells for block in cell.blocks]
-    return replace(cells[0], blocks=blocks, colspan=sum(cell.colspan for cell in cells))
+def figure_columns(body: Sequence[Sequence[Cell]]) -> set[int]:
+    """The columns after the first in which most texts at the top of a table's body are figures."""
+    cells = group_by((cell for row in body[:SAMPLE_ROWS] for cell in row if cell.text), lambda cell: cell.column)
+    return {column for column, texts in cells.items() if column and 2 * sum(map(_is_numeric, texts)) > len(texts)}
 
 
-def count_repeated_rows(above: Table, below: Table) -> int:
-    """How many rows at the top of `below` repeat the top of `above`, column by column.
+def _is_only_heading(rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether a table of figures has one text in its first row and no other such row, so that it heads no group."""
+    return is_heading_row(rows[0]) and bool(figure_columns(rows[1:])) and not any(map(is_heading_row, rows[1:]))
 
-    The text may be divided differently (two rows in one part, a merged cell in the other), and the first lines of the
-    repeat may have been removed as a running head.
-    """
-    counts = range(MAX_HEADER_ROWS, 0, -1)
-    headers = [texts for count in counts if (texts := _column_texts(above, count)) is not None]
-    for count in counts:
-        repeat = _column_texts(below, count)
-        if repeat is not None and any(_repeats(repeat, header) for header in headers):
+
+def _count_rows_to_units(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows there are down to a row of units ("£000") that is above all figures; 0 if there is none."""
+    for count, row in enumerate(rows[: min(MAX_ROWS_TO_UNITS, len(rows) - 1)], 1):
+        if has_figure(row):
+            break
+        label = next((cell.text for cell in row if cell.column == 0), "")
+        is_group = count > 1 and bool(label) and not names_unit(label)  # "Income | £ | £"
+        if not is_group and is_row_of_units(["", *(cell.text for cell in row if cell.column)]):
             return count
     return 0
 
 
-def without_merged_header(above: Table, below: Table) -> Table:
-    """`below` without the header of `above` at the top of its first cells, as when no rule is drawn under it."""
-    if not above.rows or not below.rows:
-        return below
-    header = above.rows[0]
-    first = below.rows[0]
-    if len(header) != len(first) or sum(bool(cell.text) for cell in header) < 2:
-        return below
-    cells = []
-    for name, cell in zip(header, first, strict=True):
-        blocks = _blocks_after(name, cell)
-        if blocks is None:
-            return below
-        cells.append(replace(cell, blocks=blocks, fill=None if cell.fill == name.fill else cell.fill))
-    return replace(below, cells=[*cells, *(cell for cell in below.cells if cell.row)])
+def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows at the top are tagged as headers, name years or units, or are emphasised and have no numbers."""
+    top = rows[: min(MAX_HEADER_ROWS, len(rows) - 1)]
+    for count, row in enumerate(top):
+        filled = [cell for cell in row if cell.text]
+        if not filled or sum(_AMOUNT.fullmatch(cell.text) is not None for cell in filled) > 1:
+            return count  # the first row of each page may be tagged as a header, whatever it holds
+        if all(cell.header for cell in filled) or _names_years_or_units(filled):
+            continue
+        if any(map(_is_numeric, filled)) or not _is_emphasised(filled, rows):
+            return count
+        if count and (_is_shaded_like_the_body(filled, rows, count) or _starts_group(filled, rows[:count])):
+            return count
+    return len(top)
 
 
-def _blocks_after(header: Cell, cell: Cell) -> list[Block] | None:
-    """The rest of a cell that starts with the printed lines of a header; None if it does not."""
-    repeated = [line.text for block in header.blocks for line in block.lines]
-    printed = [line.text for block in cell.blocks for line in block.lines]
-    if not cell.text.startswith(header.text) or printed[: len(repeated)] != repeated:
-        return None
-    blocks = []
-    to_drop = len(repeated)
-    for block in cell.blocks:
-        if to_drop <= 0:
-            blocks.append(block)
-        elif to_drop < len(block.lines):
-            blocks.append(make_block(block.lines[to_drop:]))
-        to_drop -= len(block.lines)
-    return blocks
+def _starts_group(row: Sequence[Cell], above: Sequence[Sequence[Cell]]) -> bool:
+    """Whether a plain row follows the heading of a group, which is below the column headers."""
+    has_headers = any(sum(bool(cell.text) for cell in other) > 1 for other in above)
+    return has_headers and _heads_group(above[-1]) and not any(cell.bold for cell in row)
 
 
-def _repeats(repeat: Sequence[str], header: Sequence[str]) -> bool:
-    if len(header) != len(repeat) or not all(map(str.endswith, header, repeat, strict=False)):
+def is_heading_row(row: Sequence[Cell]) -> bool:
+    """Whether a row is the heading of the rows below it: a single text that is bold or spans the table."""
+    filled = [cell for cell in row if cell.text]
+    if len(filled) != 1 or len(filled[0].text.split()) > MAX_GROUP_WORDS or names_unit(filled[0].text):
         return False
-    identical = sum(bool(text) and text == other for text, other in zip(header, repeat, strict=True))
-    return identical > 0 and identical >= IDENTICAL_SHARE * sum(map(bool, header))
+    return _spans_table(row) or (filled[0].bold and not is_period(filled[0].text))
 
 
-def _column_texts(table: Table, count: int) -> list[str] | None:
-    """The text of the first rows in each column, without spaces or case; None if a cell extends below them."""
-    cells = [cell for row in table.rows[:count] for cell in row]
-    if count > len(table.rows) or any(cell.row + cell.rowspan > count for cell in cells):
-        return None
-    texts = [""] * table.width
-    for cell in cells:
-        texts[cell.column] += cell.text
-    return ["".join(text.split()).casefold() for text in texts]
+def _heads_group(row: Sequence[Cell]) -> bool:
+    """Whether the last row of a header is the heading of the first group, and not the unit of some columns."""
+    return is_heading_row(row) and not any(cell.column and unit_of(cell.text) for cell in row)
+
+
+def is_labelled_heading_row(row: Sequence[Cell]) -> bool:
+    """Whether a row has only a label in its first column and an emphasised heading beside it: "B | Safer streets"."""
+    if len(row) < 2 or row[0].column or any(cell.text for cell in row[2:]):
+        return False
+    label, heading = row[:2]
+    is_emphasised = heading.bold or (heading.fill is not None and heading.fill == label.fill)
+    return is_emphasised and _GROUP_LABEL.fullmatch(label.text) is not None and is_heading_row(row[1:])
+
+
+def _spans_table(row: Sequence[Cell]) -> bool:
+    """Whether one text takes most of the row's columns."""
+    return 2 * max(cell.colspan for cell in row if cell.text) > max(2, sum(cell.colspan for cell in row))
+
+
+def _names_years_or_units(row: Sequence[Cell]) -> bool:
+    """Whether a row has only years or units, to the right of an empty first cell: "2031/32", "31.3.32", "£m"."""
+    texts = [cell.text for cell in row]
+    return (
+        len(row) > 1
+        and row[0].column > 0
+        and all(_FINANCIAL_YEAR.fullmatch(text) or _DOTTED_DATE.fullmatch(text) or names_unit(text) for text in texts)
+    )
+
+
+def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows of words are above the first row of numbers; 0 if that row is not near the top."""
+    for count, row in enumerate(rows[: MAX_HEADER_ROWS + 2]):
+        filled = [cell for cell in row if cell.text]
+        dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
+        has_ratios = count > 0 and len(filled) > 2 and all(_NINTHS.fullmatch(cell.text) for cell in filled[1:3])
+        if dated or has_ratios or has_figure(filled):
+            return count
+        if count and _starts_body(filled, rows[count - 1]) and _is_above_figures(rows, count):
+            return count
+        is_lone_label = len(filled) == 1 and filled[0].colspan == 1
+        if not filled or is_lone_label:  # a blank row, or the heading of the first rows
+            is_below_header = count > 0 and sum(bool(cell.text) for cell in rows[count - 1]) >= MIN_HEADERS
+            return count if is_below_header and _is_above_figures(rows[: count + MAX_HEADER_ROWS + 1], count) else 0
+        if count and _has_one_status(row):
+            return 0
+    return 0
+
+
+def _is_above_figures(rows: Sequence[Sequence[Cell]], index: int) -> bool:
+    """Whether figures follow a row before any row of units does, which would end a header."""
+    for row in rows[index:]:
+        if has_figure(row):
+            return True
+        if is_row_of_units([cell.text for cell in row]):
+            return False
+    return False
+
+
+def _starts_body(row: Sequence[Cell], above: Sequence[Cell]) -> bool:
+    """Whether a row without figures is data: it has "Free" or "n/a", or a plain label below a complete header."""
+    if len(row) < 2:
+        return False
+    if row[0].column > 0:
+        return all(_NO_FIGURE.fullmatch(cell.text) for cell in row)
+    values = row[1:]
+    is_plain = _is_complete_header(above) and not any(cell.bold or cell.header for cell in values)
+    if not is_plain and not any(_NO_FIGURE.fullmatch(cell.text) for cell in values):
+        return False
+    return not any(names_unit(cell.text) or is_period(cell.text) for cell in values)
+
+
+def _is_complete_header(row: Sequence[Cell]) -> bool:
+    """Whether a row is bold, or is marked as a header and has a different name for each column."""
+    if len(row) < 2 or any(cell.colspan > 1 for cell in row[1:]):
+        return False
+    if all(cell.bold for cell in row[1:]):
+        return True
+    return all(cell.header for cell in row[1:]) and len({cell.text for cell in row if cell.text}) == len(row)
+
+
+def _has_one_status(row: Sequence[Cell]) -> bool:
+    """Whether a row names one colour or has one traffic light, as a row of a RAG table does. A header has several."""
+    named = [cell for cell in row if cell.text.lower() in COLOUR_WORDS]
+    lights = [cell for cell in row if not cell.text and cell.fill != row[0].fill and name_colour(cell.fill) in GRADES]
+    return len(named or lights) == 1
+
+
+def _has_many_numbers(rows: Sequence[Sequence[Cell]]) -> bool:
+    cells = [cell for row in rows for cell in row if cell.text]
+    needed = ceil(NUMERIC_SHARE * len(cells))
+    return len(list(islice(filter(_is_numeric, cells), needed))) == needed
+
+
+def has_figure(row: Sequence[Cell]) -> bool:
+    """Whether a row has a figure, or a cell with one on each line."""
+    return any(has_digits(cell.text) and (_is_numeric(cell) or is_stack(cell)) for cell in row)
+
+
+def _is_numeric(cell: Cell) -> bool:
+    return _is_figure(cell.text)
+
+
+@lru_cache(maxsize=4096)  # the same figures recur
+def _is_figure(text: str) -> bool:
+    return not (FIGURE.fullmatch(text) is None or YEAR.fullmatch(text) or names_unit(text))
+
+
+def _is_emphasised(row: Sequence[Cell], rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether a row's texts are bold or shaded while most rows further down are not."""
+    bold = all(cell.bold for cell in row)
+    if not bold and any(cell.fill is None for cell in row):
+        return False
+    others = [[cell for cell in other if cell.text] for other in rows[MAX_HEADER_ROWS:] or rows[-1:]]
+    alike = sum(all(cell.bold if bold else cell.fill == row[0].fill for cell in other) for other in others if other)
+    return 2 * alike <= max(len(others), 1)
+
+
+def _is_shaded_like_the_body(row: Sequence[Cell], rows: Sequence[Sequence[Cell]], index: int) -> bool:
+    """Whether a plain row under column headers has another fill, which is a traffic light or recurs as a band."""
+    first = row[0]
+    above = [cell for cell in rows[index - 1] if cell.text]
+    if len(above) < 2 or first.fill == above[0].fill or all(cell.bold for cell in row):
+        return False
+    if any(cell.colspan > 1 for cell in above):
+        return False
+    later = (other for other in rows[index + 1 :] if len(other) >= len(row))
+    return name_colour(first.fill) in GRADES or any(other[0].fill == first.fill for other in later)
+
+
+def _names_columns(row: Sequence[Cell]) -> bool:
+    """Whether most texts of a row are usual headers, or some are and all have a role."""
+    filled = [cell.text for cell in row if cell.text]
+    known = sum(map(is_known_header, filled))
+    all_recognised = known > 0 and all(
+        len(text.split()) <= MAX_HEADER_WORDS and column_role(text) is not None for text in filled
+    )
+    return len(filled) > 2 and (2 * known > len(filled) or all_recognised)
+
+
+def _heads_money(rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether the first row has no numbers, and a usual header of money above an amount in the next rows."""
+    if any(has_digits(cell.text) for cell in rows[0]):
+        return False
+    below = {cell.column for row in rows[1 : MAX_HEADER_ROWS + 1] for cell in row if has_money(cell.text)}
+    return any(cell.column in below and names_money(cell.text) for cell in rows[0][1:])
+
+
+def _column_name(texts: Sequence[str]) -> str:
+    """Join the levels of a column's header, without repeats, and rejoin words that the column's width broke."""
+    return _BREAK_IN_WORD.sub("", " ".join(text for text, _ in groupby(filter(None, texts))))

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, groupby
 
-from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
+from agendaparse.document import Block, Cell, Item, Table, TableHeader
+from agendaparse.extractors.common.printed_tables import BodyRow, has_content
 from agendaparse.extractors.rag_tables.cards.fields import STATUS, Field, Kind, is_only_grade, rated_aspects
 from agendaparse.extractors.rag_tables.cards.grouping import DETAIL_ROLES, Card
 from agendaparse.extractors.rag_tables.cell_status import directions

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import islice
 
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.extractors.common.printed_tables import has_content, read_header
+from agendaparse.extractors.common.printed_tables import has_content
 from agendaparse.extractors.rag_tables.cards.cues import MIN_CARDS, states_ratings
 from agendaparse.extractors.rag_tables.cards.fields import (
     Field,
@@ -30,6 +30,7 @@ from agendaparse.grammar.tables.periods import is_only_period
 from agendaparse.grammar.tables.stated import rated_title
 from agendaparse.grammar.tables.status import has_words, is_status, rag_grade
 from agendaparse.grammar.text import lower_case_words
+from agendaparse.layout.tables.header_rows import header_of
 from agendaparse.utils.grouping import group_consecutive
 
 _BOX_WORDS = frozenset({"target", "actual", "latest"})
@@ -71,7 +72,7 @@ def _form_fields(table: Table, forms: FormReader) -> list[Field]:
     """The fields of a table, unless it is a list. Without a header, emphasised rows may be the banners of cards."""
     if transposed(table) and sum(_is_record([cell]) for cell in table.rows[0][1:]) == table.width - 1:
         return []  # it has a column for each record
-    header = read_header(table)
+    header = header_of(table)
     graded = (row for row in table.rows[header.rows :] if any(map(is_only_grade, row)))
     # A row without its first cell may only add to the record above: "Residual" under "Inherent".
     counted = (row for row in graded if _is_record(row) or (row[0].column == 0 and has_content(row[0])))
