@@ -15,7 +15,7 @@ FLAGS = (
 
 
 @contextmanager
-def chromium(downloads: Path, width: int = 1400, height: int = 900) -> Iterator[object]:
+def chromium(downloads: Path, width: int = 1400, height: int = 900, profile: Path | None = None) -> Iterator[object]:
     """Start a browser that saves into a folder; the test is skipped where there is none."""
     webdriver = pytest.importorskip("selenium.webdriver")
     browser, driver = shutil.which("chromium"), shutil.which("chromedriver")
@@ -25,6 +25,8 @@ def chromium(downloads: Path, width: int = 1400, height: int = 900) -> Iterator[
     options.binary_location = browser
     for flag in (*FLAGS, f"--window-size={width},{height}"):
         options.add_argument(flag)
+    if profile:
+        options.add_argument(f"--user-data-dir={profile}")
     if hasattr(os, "geteuid") and os.geteuid() == 0:
         options.add_argument("--no-sandbox")  # Chromium does not start as root with it
     options.add_experimental_option("prefs", {"download.default_directory": str(downloads)})

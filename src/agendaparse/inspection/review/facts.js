@@ -96,6 +96,8 @@ const HEADLINES = {
 
 function make(tag, properties, ...children) {
   const element = Object.assign(document.createElement(tag), properties);
+  // A browser would write the text of a field to its session files, in clear, so that it can restore the tab.
+  if (element.matches("input, textarea, select")) element.setAttribute("autocomplete", "off");
   element.append(...children.filter((child) => child !== null && child !== ""));
   return element;
 }
