@@ -1,4 +1,4 @@
-"""Search works with a damaged or read-only index."""
+"""Search works with an index that is damaged, read-only or shared."""
 
 import os
 import sqlite3
@@ -6,6 +6,7 @@ from contextlib import closing
 
 import pytest
 
+from agendaparse.archive.query.search.ranking import Search
 from agendaparse.archive.query.search.tokens import STEMMER_VERSION
 from tests.archive.papers import archive_of, minutes
 
@@ -47,3 +48,38 @@ def test_an_index_with_earlier_tokens_is_renewed(archive, tmp_path, monkeypatch,
         monkeypatch.setattr(os, "access", lambda path, _: not str(path).endswith("archive"))
     assert len(archive.search("quay")) == 1
     assert earlier.exists() == is_read_only
+
+
+@pytest.fixture
+def newer(archive, tmp_path):
+    """The same archive, opened after another paper was added."""
+    paper = minutes(("Quay", "RESOLVED that the quay be dredged."), date="2 July 2030")
+    with archive_of(tmp_path / "archive", {"b.md": paper}) as opened:
+        yield opened
+
+
+def test_a_search_finds_its_hits_although_an_older_reader_has_just_dropped_them(archive, newer):
+    older_hits = []
+    hits = newer.search("dredged", progress=lambda *_: older_hits.extend(archive.search("dredged")))
+    assert (len(hits), older_hits) == (1, [])
+
+
+def test_an_older_reader_gets_no_hit_that_a_newer_one_has_just_indexed(archive, newer):
+    hits = archive.search("quay", kind="resolution", progress=lambda *_: newer.search("quay"))
+    assert [hit.date.month for hit in hits] == [6]
+
+
+@pytest.mark.parametrize("is_disturbed", [False, True])
+def test_no_other_program_can_change_the_index_during_a_query(archive, newer, monkeypatch, is_disturbed):
+    results = Search.results
+
+    def meanwhile(search, limit, *, near):
+        (index,) = archive.store.local.glob("cache/*.sqlite")
+        with closing(sqlite3.connect(index, timeout=0)) as db:
+            with pytest.raises(sqlite3.OperationalError, match="locked"), db:
+                db.execute("delete from parts")
+            assert db.execute("select count(*) from sqlite_schema").fetchone()[0]  # others can still read
+        return results(search, limit, near=near)
+
+    monkeypatch.setattr(Search, "results", meanwhile)
+    assert len(newer.search("dredged", progress=lambda *_: is_disturbed and archive.search("quay"))) == 1

@@ -5,11 +5,20 @@ is read from the Parquet files. The index is only a cache: if it is deleted, the
 """
 
 import sqlite3
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
+from contextlib import contextmanager
 from typing import Final
 
 from agendaparse.archive.query.search.index import index_rows
-from agendaparse.archive.query.search.index_file import index_path, make_tables, open_index, remove_index, transaction
+from agendaparse.archive.query.search.index_file import (
+    index_path,
+    is_damage,
+    make_tables,
+    open_index,
+    read_transaction,
+    remove_index,
+    transaction,
+)
 from agendaparse.archive.query.search.tokens import Tokenizer
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_part
@@ -44,10 +53,11 @@ class SearchIndex:
         remove_index(self.path)
         self.db = open_index(self.path)
 
-    def update(self, progress: OnProgress | None = None) -> None:
-        """Index the chunks that are new, and drop those that were replaced.
+    @contextmanager
+    def up_to_date(self, progress: OnProgress | None = None) -> Iterator[None]:
+        """Update the index, and keep it unchanged during a block.
 
-        Each chunk is one transaction, so an interrupted update resumes with the next search.
+        Programs that opened the archive at different times share the index, and each makes it match its own chunks.
 
         Args:
             progress: Called with the number of chunks done and the total.
@@ -55,22 +65,51 @@ class SearchIndex:
         Raises:
             SourceError: The index cannot be written.
         """
-        wanted = self.tables.catalogue.chunks_with("paragraphs")
-        if (indexed := self._indexed_chunks()).difference(wanted):
-            with transaction(self.db):
-                self._remove_chunks(self._indexed_chunks().difference(wanted))  # another search may have been quicker
-            indexed = self._indexed_chunks()
-        missing = [chunk for chunk in wanted if chunk not in indexed]
         tokenizer = Tokenizer()
+        self._update(tokenizer, progress)
+        with read_transaction(self.db):
+            if not self._replaced_chunks() and not self._missing_chunks():
+                yield
+                return
+        # Another program has changed it since. This time, the others wait until the block has ended.
+        with self._writing():
+            self._remove_chunks(self._replaced_chunks())
+            for chunk in self._missing_chunks():
+                self._add_chunk(chunk, tokenizer)
+            yield
+
+    def _update(self, tokenizer: Tokenizer, progress: OnProgress | None) -> None:
+        """Index the chunks that are new, and drop those that were replaced.
+
+        Each chunk is one transaction, so an interrupted update resumes with the next search.
+        """
+        if self._replaced_chunks():
+            with self._writing():
+                self._remove_chunks(self._replaced_chunks())  # another search may have been quicker
+        missing = self._missing_chunks()
         for done, chunk in enumerate(missing, 1):
-            try:
-                with transaction(self.db):
-                    if chunk not in self._indexed_chunks():  # another process may have been quicker
-                        self._add_chunk(chunk, tokenizer)
-            except sqlite3.OperationalError as error:
-                raise SourceError.for_writing(self.path, error) from error
+            with self._writing():
+                if chunk not in self._indexed_chunks():  # another process may have been quicker
+                    self._add_chunk(chunk, tokenizer)
             if progress is not None:
                 progress(done, len(missing))
+
+    @contextmanager
+    def _writing(self) -> Iterator[None]:
+        try:
+            with transaction(self.db):
+                yield
+        except sqlite3.OperationalError as error:
+            if is_damage(error):
+                raise
+            raise SourceError.for_writing(self.path, error) from error
+
+    def _replaced_chunks(self) -> set[str]:
+        return self._indexed_chunks().difference(self.tables.catalogue.chunks_with("paragraphs"))
+
+    def _missing_chunks(self) -> list[str]:
+        indexed = self._indexed_chunks()
+        return [chunk for chunk in self.tables.catalogue.chunks_with("paragraphs") if chunk not in indexed]
 
     def _remove_chunks(self, replaced: Collection[str]) -> None:
         """Drop the rows of replaced chunks. Their words stay until they are the majority; then the index is rebuilt."""

@@ -50,20 +50,22 @@ class Searcher(SearchIndex):
         """Update the index, and return the best matches and, with `near`, near matches; see `Archive.search`."""
         check_kind(filters.kind)
         try:
-            return self._prepare(words, filters, progress).results(limit, near=near)
+            return self._search(words, filters, limit, progress, near=near)
         except sqlite3.DatabaseError as error:
             if not is_damage(error):
                 raise
         self.clear()
         self._last = None
-        return self._prepare(words, filters, progress).results(limit, near=near)
+        return self._search(words, filters, limit, progress, near=near)
 
-    def _prepare(self, words: str, filters: Filters, progress: OnProgress | None) -> Search:
-        self.update(progress)
-        key = filters, self.db.execute("select * from chunks").fetchall()  # another process may rebuild the index
-        if self._last is None or self._last[0] != key:
-            self._last = key, _ArchiveScope(self, filters)
-        return Search(self._last[1], words, filters)
+    def _search(
+        self, words: str, filters: Filters, limit: float | None, progress: OnProgress | None, *, near: bool
+    ) -> SearchResults:
+        with self.up_to_date(progress):
+            key = filters, self.db.execute("select * from chunks").fetchall()  # another process may rebuild the index
+            if self._last is None or self._last[0] != key:
+                self._last = key, _ArchiveScope(self, filters)
+            return Search(self._last[1], words, filters).results(limit, near=near)
 
 
 class _ArchiveScope:

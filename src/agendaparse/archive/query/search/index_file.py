@@ -129,3 +129,11 @@ def transaction(db: sqlite3.Connection) -> Iterator[None]:
     db.execute("begin immediate")
     with db:  # commits, or rolls back after an error
         yield
+
+
+@contextmanager
+def read_transaction(db: sqlite3.Connection) -> Iterator[None]:
+    """Run a block in which other connections can read, but cannot change what it has read."""
+    db.execute("begin deferred")
+    with db:
+        yield
