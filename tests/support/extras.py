@@ -13,7 +13,7 @@ from importlib.util import find_spec
 import pytest
 
 MODULES_OF_EXTRA = {
-    "archive": ("duckdb", "fsspec", "psutil", "pyarrow", "rapidfuzz"),
+    "archive": ("duckdb", "fsspec", "psutil", "pyarrow"),
     "camelot": ("camelot",),
     "excel": ("openpyxl",),
     "fixtures": ("typst",),
