@@ -135,6 +135,23 @@ def test_the_list_of_tables_reads_no_stored_result(archive, monkeypatch):
     assert "uncounted" in str(tables)
 
 
+@pytest.mark.parametrize(
+    ("query", "params"),
+    [
+        ("select count(*) from meetings where committee = $name", {"name": "Cabinet"}),
+        ("select count(*) from meetings join minutes using (meeting_key)", None),
+        ("show tables", None),
+    ],
+)
+def test_sql_computes_the_view_only_to_read_it(archive, monkeypatch, query, params):
+    reopened = agendaparse.open_archive(archive.store.url)
+    with monkeypatch.context() as patch:
+        patch.delattr(StoredPapers, "load")
+        assert reopened.sql(query, params).fetchall()
+    assert reopened.sql("select pounds from figures where text = $text", {"text": "£410.50"}).fetchall() == [(410.5,)]
+    assert reopened.sql("select max(pounds) from figures").fetchall() == [(22_310_000,)]
+
+
 def test_an_archive_finds_a_sum_whose_words_are_only_in_its_title(tmp_path):
     text = minutes(("Precept", "The Clerk gave out the papers.\n\nMembers favoured £45,000."))
     assert [figure.pounds for figure in archive_of(tmp_path, {"a.md": text}).figures("precept")] == [45_000]

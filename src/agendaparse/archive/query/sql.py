@@ -9,7 +9,7 @@ import pyarrow as pa
 
 from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.table_notes import note_on_table
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.tabular.definitions.schema import RECORD_TABLES, TABLES
@@ -37,6 +37,19 @@ def check_parts(error: Exception, catalogue: Catalogue) -> None:
 
 def _exempt_flags(catalogue: Catalogue, ids: pa.ChunkedArray) -> pa.Array:
     return pa.array(map(exempt_rows(catalogue).has, ids.to_pylist()), pa.bool_())
+
+
+class _ComputedOnScan:
+    """A view that DuckDB can list and describe without its rows being computed."""
+
+    def __init__(self, view: TableReader) -> None:
+        self._view = view
+
+    def __arrow_c_schema__(self) -> object:
+        return self._view.about.schema.__arrow_c_schema__()
+
+    def __arrow_c_stream__(self, requested_schema: object = None) -> object:
+        return self._view.__arrow_c_stream__(requested_schema)
 
 
 class SqlConnection:
@@ -72,6 +85,9 @@ class SqlConnection:
         needs_all = not named or misspelt or any(word in query.lower() for word in _CATALOGUE_WORDS)
         for name in sorted(self._unregistered if needs_all else self._unregistered & named):
             table = self._tables[name]
+            if name == "figures" and name not in named:  # it opens every stored result
+                self._connection.register(name, _ComputedOnScan(table))
+                continue
             with table.catalogue.scanning(table.name):
                 table.dataset.count_rows()  # reads the footers; DuckDB would report a damaged one without a remedy
             if table._lacks_flags:
