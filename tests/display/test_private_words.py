@@ -17,7 +17,7 @@ from agendaparse.errors import UsageError
 from agendaparse.models.context.parents import WithParent
 from agendaparse.models.displayed import Displayed
 from tests.archive.query.text_archive import archive_of
-from tests.display.private_papers import COUNCIL, EARLIER, MINUTES, PAPERS, PUBLIC, SECRET
+from tests.display.private_papers import COUNCIL, EARLIER, MINUTES, PAPERS, PUBLIC, SECRET, priced
 from tests.model_reader.samples import Scripted
 
 CALLS = ("decisions", "actions", "attendance_by_status", "chunks", "figures")
@@ -235,3 +235,12 @@ def test_an_archive_of_an_earlier_release_gets_the_flags_as_it_is_read(files, ar
         assert {row["id"] for row in older.tables[name].where(exempt=True).rows("id")} == expected != set()
         assert {row[0] for row in older.sql(f"select id from {name} where exempt").fetchall()} == expected
     assert {hit.exempt for hit in older.search(SECRET)} == {True}
+
+
+def test_an_archive_of_an_earlier_parser_leaves_out_the_copy_of_a_table_that_it_did_not_flag(tmp_path, monkeypatch):
+    paths_of = writer.exempt_paths
+    monkeypatch.setattr(writer, "exempt_paths", lambda pack: [own for own in paths_of(pack) if "tables" not in own])
+    paper = f"{PAPERS['Harbour Pier Repairs.md']}\n# Exempt Appendix 1\n\nTwo firms made a bid.\n\n{priced(SECRET)}"
+    cells = archive_of(tmp_path, {"Pier.md": paper}, COUNCIL).tables.table_cells
+    assert (SECRET in cells.to_html(), SECRET in cells.to_html(with_exempt=True)) == (False, True)
+    assert PUBLIC in cells.to_html()

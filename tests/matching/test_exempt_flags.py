@@ -218,17 +218,49 @@ def test_a_result_without_sections_keeps_its_flags_and_reads_its_reports():
         assert [found.in_exempt_section for found in result.reports] == [True, True, False]
 
 
-def test_a_report_has_the_flags_of_the_papers_that_print_its_tables():
+@pytest.mark.parametrize("item", ["1", "7", None])
+def test_a_report_has_the_flags_of_the_papers_that_print_its_tables(item):
     tables = [{"rows": [[word]]} for word in ("Fees", "Bids")]
     own, annex = ([{"kind": "table", "table": table}] for table in tables)
     sections = [section("report", item="1") | {"blocks": own}, section("appendix", item="1") | {"blocks": annex}]
 
-    def flags(*exempt, item="1"):
+    def flags(*exempt):
         marked = (found | {"exempt": index in exempt} for index, found in enumerate(sections))
         pack = flagged(*marked, reports=[{"agenda_item": item, "tables": [*tables, {"rows": [["reshaped"]]}]}])
         return [table.exempt for table in pack.reports[0].tables]
 
     assert (flags(), flags(1), flags(0)) == ([False] * 3, [False, True, True], [True] * 3)
+
+
+@pytest.mark.parametrize(
+    ("where", "is_exempt"),
+    [
+        ([{"page": 1}], False),
+        ([{"page": 2}], True),
+        ([{"page": 1}, {"page": 2}], True),
+        ([{"page": 2, "file": "other.pdf"}], False),
+    ],
+)
+def test_a_table_has_the_flag_of_its_page(where, is_exempt):
+    sections = section("report", first_page=1, last_page=1), section("appendix", 2, MARK, first_page=2, last_page=2)
+    paper = {"agenda_item": "7", "where": [{"page": 1}], "tables": [{"rows": [["Bids"]], "where": where}]}
+    assert flagged(*sections, reports=[paper]).reports[0].tables[0].exempt is is_exempt
+
+
+def test_in_a_text_a_table_has_the_flag_of_its_lines():
+    own = section("report", "Bids", where=[{"lines": [1, 9]}])
+    annex = section("appendix", MARK, where=[{"lines": [10, 19]}])
+    tables = [{"rows": [["Bids"]], "where": [{"lines": [line, line]}]} for line in (5, 15)]
+    assert [table.exempt for table in flagged(own, annex, reports=[{"tables": tables}]).reports[0].tables] == [
+        False,
+        True,
+    ]
+
+
+def test_without_pages_a_table_is_open_only_if_its_title_and_whole_rows_are():
+    tables = [{"rows": [["Fees", "12"]]}, {"rows": [["12", "Fees"]]}, {"title": "Quill", "rows": [["Fees", "12"]]}]
+    pack = flagged(section("report", "Fees 12"), section("appendix", MARK), reports=[{"tables": tables}])
+    assert [table.exempt for table in pack.reports[0].tables] == [False, True, True]
 
 
 def flags_of(*paragraphs, title="Staffing", later=("Rents",)):

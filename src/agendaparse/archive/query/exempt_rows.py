@@ -24,9 +24,12 @@ from agendaparse.matching.exempt.papers import is_exempt_by_item
 from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.exempt_paths import exempt_paths, is_within
+from agendaparse.version import PARSER_VERSION
 
 FLAGGED_TABLES: Final = frozenset({"sections", "minutes", "resolutions", "paragraphs", "decisions", "decision_clauses"})
 """The tables whose column `exempt` is completed."""
+
+_COLUMNS_OF_FILES: Final = ("pack", "json", "version", "exempt_paths", "has_exempt_appendix", "appendix")
 
 
 def exempt_rows(catalogue: Catalogue) -> ExemptRows:
@@ -46,15 +49,12 @@ class ExemptRows:
     def __init__(self, catalogue: Catalogue) -> None:
         """Read the flags of the files, and the sections of the items that may be exempt."""
         self._store = catalogue.store
-        files = stored_columns(catalogue, "files", "pack", "json", "exempt_paths", "has_exempt_appendix", "appendix")
-        files = files.filter(pc.field("json").is_valid())
+        files = stored_columns(catalogue, "files", *_COLUMNS_OF_FILES).filter(pc.field("json").is_valid())
         rows = {row["pack"][:ID_HASH_CHARS]: row for row in files.to_pylist()}
         self._json_names = {key: row["json"] for key, row in rows.items()}
         self._older = {key for key, row in rows.items() if None in (row["exempt_paths"], row["has_exempt_appendix"])}
         self._may_name_appendix = {key for key, row in rows.items() if row["has_exempt_appendix"]} | self._older
-        self._own_paths = {
-            key: frozenset(row["exempt_paths"] or ()) for key, row in rows.items() if key not in self._older
-        }
+        self._own_paths = {key: frozenset(row["exempt_paths"]) for key, row in rows.items() if _lists_all_paths(row)}
         self._paths: dict[str, frozenset[str]] = {}
         self._appendices: dict[str, dict[int, ExemptAppendices]] = {}
 
@@ -121,7 +121,7 @@ class ExemptRows:
         return self._paths[key]
 
     def _paths_alone(self, key: str) -> frozenset[str]:
-        if key in self._older and key not in self._own_paths:
+        if key in self._json_names and key not in self._own_paths:
             self._read_flags(key)
         return self._own_paths.get(key, frozenset())
 
@@ -174,6 +174,13 @@ class ExemptRows:
     def _is_exempt_report(self, section: Row) -> bool:
         key, _, path = section["id"].partition("/")
         return section["kind"] == "report" and path in self._paths_alone(key)
+
+
+def _lists_all_paths(file: Row) -> bool:
+    """Whether the stored paths of a file are complete. An earlier parser may have missed a copy of what it flagged."""
+    if None in (file["exempt_paths"], file["has_exempt_appendix"]):
+        return False
+    return not file["exempt_paths"] or (file["version"] or "").startswith(PARSER_VERSION)
 
 
 def _with_kinds_as_filed(sections: pa.Table, files: pa.Table) -> pa.Table:

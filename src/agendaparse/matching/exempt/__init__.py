@@ -7,7 +7,7 @@
    (`packs.py`).
 3. A minute is exempt if its section is, if the public were excluded from it, or if it is in a marked annex. If that
    happened part-way, only its later paragraphs and decisions are (`minutes.py`, `endings.py`).
-4. The tables and blocks that print any of this are exempt too (`packs.py`, `blocks.py`).
+4. The tables and blocks that print any of this are exempt too (`tables.py`, `blocks.py`).
 
 `excerpts.py` flags some pages of a file for a reason on its other pages. `withholding.py` adds the papers that are not
 flagged, but are kept from a model. `stored_agendas.py` serves earlier results. The words are in `grammar/privacy/`.

@@ -4,9 +4,9 @@ from collections.abc import Container, Iterable, Sequence
 
 from agendaparse.matching.exempt.flags import Flagged, corrected_records, flagged, with_values
 from agendaparse.matching.exempt.papers import exempt_sections
-from agendaparse.models import AgendaPack, Report, Section
+from agendaparse.matching.exempt.tables import with_exempt_tables
+from agendaparse.models import AgendaPack, Report
 from agendaparse.models.navigation import Paper, SectionIndex
-from agendaparse.utils.grouping import group_by
 
 
 def with_exempt_flags(pack: AgendaPack) -> AgendaPack:
@@ -47,29 +47,14 @@ def with_exempt_flags(pack: AgendaPack) -> AgendaPack:
                 sections[at] = with_exempt_blocks(sections[at], paper.items)
     for at in exempt:
         sections[at] = flagged(sections[at], True)
-    by_item = group_by(sections, lambda section: section.agenda_item)
     return with_values(
         pack,
         minutes=minutes,
-        reports=tuple(_with_exempt_tables(report, by_item[report.agenda_item]) for report in placed(pack.reports)),
+        reports=with_exempt_tables(placed(pack.reports), sections),
         rag_tables=placed(pack.rag_tables),
         work_plans=placed(pack.work_plans),
         sections=tuple(sections),
     )
-
-
-def _with_exempt_tables(report: Report, own: Sequence[Section]) -> Report:
-    """Flag the tables of a report, which has those of its appendices too.
-
-    `own` has the papers of its item. If one is exempt, only the tables that an open paper prints are open.
-    """
-    if report.in_exempt_section:
-        return with_values(report, tables=tuple(flagged(table, True) for table in report.tables))
-    if not any(section.exempt for section in own):
-        return report
-    open_rows = {block.table.rows for section in own for block in section.blocks if block.table and not block.exempt}
-    tables = tuple(flagged(table, table.exempt or table.rows not in open_rows) for table in report.tables)
-    return with_values(report, tables=tables)
 
 
 def with_exempt_sections(pack: AgendaPack, indexes: Iterable[int]) -> AgendaPack:
