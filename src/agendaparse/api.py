@@ -32,7 +32,6 @@ from agendaparse.readers import Engine, Form, Ocr, Tables, is_pdf, read
 from agendaparse.readers.html.web_archive import encode_text
 from agendaparse.readers.kept_documents import read_once
 from agendaparse.readers.mail import is_mail
-from agendaparse.readers.scan.readings import remembering_readings
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.runtime.arguments import checks_types
@@ -84,7 +83,7 @@ def parse(
         ocr: Whether to read scanned pages by OCR: "auto" (if it is installed), True (fail if it is not) or False.
             True also reads again a scan that already has text.
         pages: The PDF pages to read, counted from 1: text such as "1-3,7", "10-end" or "all", one number, a list or a
-            `range`. The default is all pages. Other pages are still read, with any OCR, to know what is private.
+            `range`. The default is all pages. Earlier pages are read too, to know what is private.
         progress: Called with the number of pages done and the total, which are equal only when the parse has finished.
             A file that is not a PDF counts as one page.
         form: The file format, if it should not be detected from the content: "pdf", "docx", "doc", "rtf", "odt",
@@ -202,7 +201,7 @@ class FileParser:
         with working_until(Deadline.after(self.timeout)), using_profile(profile), reader_of(model, answers) as reader:
             opened: Iterable[Source] = self._open_each(files)
             guarded = reader
-            if reader is not None and reader.ask is not None and not reader.selection.send_exempt:
+            if reader is not None and reader.guards_private_text:
                 opened = list(opened)
                 guarded = replace(reader, withheld=reader.withheld | parser._withheld_pages(opened))
             packs = [parser._parse_file(file, guarded, progress, is_merged=is_list) for file in opened]
@@ -253,7 +252,7 @@ class FileParser:
         on_page = progress.count_pages if self.progress else None
 
         paused = collector_paused() if reader is None else nullcontext()  # a model may take minutes to answer
-        with paused, remembering_readings():
+        with paused:
             pack = None
             if self.pages is None and self.corrections is None and reader is None and is_pdf(opened, self.form):
                 pack = self._parse_front(opened, table_reader, on_page, is_merged=is_merged)
@@ -270,22 +269,23 @@ class FileParser:
         return with_corrections(pack, by_hash)
 
     def _parse_layout(self, opened: Source, layout: DocumentLayout, reader: ModelReader | None) -> AgendaPack:
-        """Run the later stages. If only some pages were requested, the others still say what is private."""
+        """Run the later stages. If only some pages were requested, those before them still say what is private."""
 
         def run(reader: ModelReader | None) -> AgendaPack:
             return run_stages(layout, reader=reader, model_parts=self.parts, expected=self.expected).pack
 
-        def lay_out_pages(pages: range) -> DocumentLayout:
+        def lay_out_text(pages: Container[int]) -> DocumentLayout:
             document = read(
-                opened, password=self.password, engine=self.engine, ocr=self.ocr, pages=pages, form=self.form
-            )
+                opened, password=self.password, engine=self.engine, ocr=self.ocr, pages=pages, form=self.form,
+                with_pictures=False,
+            )  # fmt: skip
             return _layout_of(document, None)
 
-        if not layout.source.is_excerpt:
+        if self.pages is None or not layout.source.is_excerpt:
             return run(reader)
         from agendaparse.pipeline.excerpts import parse_excerpt  # slow to import
 
-        return parse_excerpt(layout, reader, run, lay_out_pages)
+        return parse_excerpt(layout, self.pages, reader, run, lay_out_text)
 
     def _with_unused_corrections(self, pack: AgendaPack) -> AgendaPack:
         """Warn if the corrections are for none of the files. They need not be for each of them."""

@@ -1,18 +1,12 @@
-"""A paper that may be private is not sent, and `pages` opens nothing that the whole file closes."""
-
-from io import BytesIO
+"""A paper that may be private is not sent, even if only pages that were not requested show it."""
 
 import pytest
-from pikepdf import Pdf
 
 import agendaparse
-from agendaparse import api
-from agendaparse.readers.scan.availability import ocr_missing
-from fixtures.render.damage import image_only
+from tests.api.paged_papers import FRONT, MINUTES, MORE, PACK, pdf, report_page
 from tests.batch.samples import shared_engine
 from tests.display.private_papers import AGENDA, EXCLUDED, PUBLIC, SECRET, minutes, report
 from tests.model_reader.samples import Scripted
-from tests.readers.pdf.build import pdf_of, text
 
 OPEN_AGENDA = AGENDA.replace("## Exempt Items\n\n", "")
 ITEMS = f"## 2. Harbour Pier Repairs\n\nNoted.\n\n## 4. Ferry Lease\n\n{EXCLUDED} for this item.\n\nIt was let.\n"
@@ -45,29 +39,6 @@ def test_a_paper_that_may_be_of_a_closed_item_is_not_sent(tmp_path, papers, is_s
     assert (SECRET in sent, PUBLIC in sent) == (is_sent, True)
 
 
-def pdf(*pages):
-    """Each page is its lines, with "|" between them."""
-    pack = Pdf.new()
-    for page in pages:
-        content = "".join(text(line, y=760 - 30 * row) for row, line in enumerate(page.split("|")))
-        source = Pdf.open(BytesIO(pdf_of(content)))
-        pack.pages.extend(source.pages)
-    pack.save(file := BytesIO())
-    return file.getvalue()
-
-
-def report_page(item, title, word):
-    return f"Agenda Item {item}|Report to: Cabinet|Subject: {title}|Report of: Clerk|Recommendation|That {word} pays."
-
-
-FRONT = "Ambry District Council|Cabinet|6 May 2031 at 7 pm|AGENDA|1. Apologies|2. Kiosk|3. Pier Lease (Exempt)"
-PACK = [FRONT, report_page(2, "Kiosk", PUBLIC), report_page(3, "Pier Lease", SECRET)]
-MINUTES = [
-    f"Ambry Town Council|Minutes of the meeting held on 6 May 2031|Present: Cllrs Ash and Elm|1. Pier|"
-    f"RESOLVED that {PUBLIC} be let.|2. Exclusion of the Public|RESOLVED that the public be excluded.",
-    f"3. Staffing|RESOLVED that {SECRET} be paid.",
-]
-MORE = [f"The rent was raised in year {number}, and again later." for number in "one two three four five six".split()]
 MARKED_AT_END = [
     report_page(2, "Kiosk", SECRET),
     *MORE,
@@ -98,26 +69,3 @@ def test_some_pages_are_as_private_as_in_their_file(tmp_path, content, pages, ex
     shown = "".join(section.to_html() for section in pack.sections)
     assert {word for word in (PUBLIC, SECRET) if word in shown} == expected
     assert not any(SECRET in request.prompt for request in model.requests)
-
-
-@pytest.mark.parametrize("pages", ["1", "2"])
-def test_the_papers_of_later_items_are_not_all_read(monkeypatch, pages):
-    ends = []
-    read = api.read
-    monkeypatch.setattr(api, "read", lambda *given, **options: ends.append(options["pages"]) or read(*given, **options))
-    agendaparse.parse(pdf(*PACK, *MORE), pages=pages, ocr=False)
-    assert len(PACK) < max(ends[-1]) < len(PACK) + len(MORE)
-
-
-@pytest.mark.extended
-@pytest.mark.skipif(ocr_missing() is not None, reason="OCR is not installed")
-def test_another_scanned_page_closes_a_page_and_none_is_recognised_twice(monkeypatch):
-    from agendaparse.readers.scan import runner
-
-    recognised = []
-    read_page = runner.read_page
-    monkeypatch.setattr(runner, "read_page", lambda *given: recognised.append(given[0]) or read_page(*given))
-    pack = agendaparse.parse(image_only(pdf(*MINUTES), dpi=144), pages="2")
-    assert SECRET in pack.to_markdown()
-    assert [section.exempt for section in pack.sections] == [True]
-    assert sorted(recognised) == [1, 2]

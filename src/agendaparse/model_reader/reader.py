@@ -57,6 +57,11 @@ class ModelReader:
         """Pickle without the connection: the copy uses only stored answers."""
         return ModelReader, (self.selection, self.store)
 
+    @property
+    def guards_private_text(self) -> bool:
+        """Whether a model may be asked, and must not be sent what is private."""
+        return self.ask is not None and not self.selection.send_exempt
+
     def answers(self, questions: Sequence[Question], wanted: Collection[Question]) -> list[Outcome]:
         """Return the outcome of each question.
 

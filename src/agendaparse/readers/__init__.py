@@ -49,6 +49,7 @@ def read(
     pages: Container[int] | None = None,
     progress: Callable[[int, int], None] | None = None,
     form: str | None = None,
+    with_pictures: bool = True,
 ) -> Document:
     """Read a document.
 
@@ -61,6 +62,7 @@ def read(
         pages: The PDF pages to read, from 1; all if None. Pages that the document does not have are ignored.
         progress: Called after each page with the number of pages read and the number requested.
         form: The file format, one of `FORMS`, such as "docx" or "html". By default it is detected from the content.
+        with_pictures: Whether to look for tables and text in the pictures that are pasted into a PDF.
 
     Returns:
         The document before layout.
@@ -80,7 +82,10 @@ def read(
         from agendaparse.readers.pdf import read_pdf  # PDFium and pikepdf are slow to import
         from agendaparse.readers.pdf.covered_gaps import close_gaps
 
-        document = read_pdf(source, password=password, engine=engine, ocr=ocr, pages=pages, progress=progress)
+        document = read_pdf(
+            source, password=password, engine=engine, ocr=ocr, pages=pages, progress=progress,
+            with_pictures=with_pictures,
+        )  # fmt: skip
         for page in document.pages:
             close_gaps(page)
         return document

@@ -59,6 +59,7 @@ def read_pdf(
     ocr: Literal["auto"] | bool = "auto",
     pages: Container[int] | None = None,
     progress: Callable[[int, int], None] | None = None,
+    with_pictures: bool = True,
 ) -> Document:
     """Read a PDF. The arguments and errors are those of `agendaparse.readers.read`."""
     if ocr is True and (missing := ocr_missing()):
@@ -83,7 +84,7 @@ def read_pdf(
             all_pages = engine == "pdfplumber"
             notes += reread_with_pdfplumber(file, read, garbled, counter.count_unless_scanned, all_pages=all_pages)
             garbled = _garbled_pages(read, among=numbers if all_pages else garbled)  # only these were read again
-        pictures = find_text_pictures(document, read)
+        pictures = find_text_pictures(document, read) if with_pictures else []
         faults = copier_faults(read)
         if ocr:
             only_pictures = {picture.page.number for picture in pictures if picture.page.is_textless}

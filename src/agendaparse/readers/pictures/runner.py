@@ -17,8 +17,7 @@ from agendaparse.readers.pictures.reading import read_picture
 from agendaparse.readers.scan.engine import EngineError, Pixels
 from agendaparse.readers.scan.notices import out_of_time, with_warning
 from agendaparse.readers.scan.page import read_page
-from agendaparse.readers.scan.pool import read_in_parallel
-from agendaparse.readers.scan.readings import Reading
+from agendaparse.readers.scan.pool import Reading, read_in_parallel
 from agendaparse.readers.scan.tesseract import find_tesseract
 from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.runtime.workers import WorkerPool
@@ -65,7 +64,7 @@ def read_pictures(
         if picture.box == last_boxes[picture.page.number]:
             on_page(picture.page)
 
-    if unread := read_in_parallel(pictures, "picture", lambda one: (one.page.number, one.box), start, finish):
+    if unread := read_in_parallel(pictures, "picture", start, finish):
         notices.append(out_of_time("picture", [picture.page.number for picture in unread]))
         notices.extend(picture.not_read("time ran out") for picture in unread)
     return notices

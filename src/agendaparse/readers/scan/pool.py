@@ -9,16 +9,18 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import Future, wait
 from itertools import islice
 
-from agendaparse.readers.scan.readings import Place, Reading, recall, remember
+from agendaparse.document import Notice, Page
 from agendaparse.runtime.deadline import WAIT_SECONDS, checkpoint
 from agendaparse.runtime.ocr_monitor import ImageKind, OcrMonitor, OcrProgress, current_monitor
 from agendaparse.runtime.workers import WorkerPool
+
+type Reading = tuple[Page, list[Notice]]
+"""What OCR found in a scanned page or a picture, and its warnings."""
 
 
 def read_in_parallel[T](
     images: Sequence[T],
     kind: ImageKind,
-    place_of: Callable[[T], Place],
     start: Callable[[T, WorkerPool], Future[Reading] | None],
     finish: Callable[[T, Future[Reading]], None],
 ) -> Sequence[T]:
@@ -27,7 +29,6 @@ def read_in_parallel[T](
     Args:
         images: The pages or pictures.
         kind: Which of the two they are.
-        place_of: Says where an image is in its file.
         start: Renders an image and submits it to the pool, or returns None to skip it. It is called in this thread,
             because PDFium is not thread-safe.
         finish: Takes the completed reading of an image, also in this thread.
@@ -43,11 +44,10 @@ def read_in_parallel[T](
                 checkpoint()
                 if monitor.is_out_of_time():
                     return images[index:]
-                started.append(recall(place_of(following)) or start(following, pool))
+                started.append(start(following, pool))
             if future := started.popleft():
                 if not _completes_in_time(future, monitor):
                     return images[index:]
-                remember(place_of(image), future)
                 finish(image, future)
             monitor.on_ocr(OcrProgress(kind, index + 1, len(images)))
     return ()
