@@ -51,3 +51,54 @@ def test_the_title_of_a_chart_is_marked(shapes, runs, expected):
     (only,) = layout_pages(page([*headings, *runs], shapes=shapes))
     marked = {block.text: block.in_chart for block in blocks(only)}
     assert (marked["Harbour Income"], marked["Fees by Year"]) == (False, expected)
+
+
+def label(text, x=300, y=300, size=9):
+    return run(text, x, y, size=size)
+
+
+TICKS = ["30%", "20%", "10%", "0%"]
+TITLE = label("Fees by Year", 220, 225, size=14)
+SLICES = [PIE, Shape("drawing", Box(270, 280, 340, 350), fill=0xCC6633)]
+SHARES = [label("Boats, 70%", 120, 300), label("Cars, 30%", 380, 302)]
+GRID = [rule(130, 400, 257 + 40 * at) for at in range(4)]
+
+
+@pytest.mark.parametrize(
+    ("shapes", "runs", "labels"),
+    [
+        pytest.param([FRAME], [TITLE, *SCALE, label("Boats", y=450)], [*TICKS, "Boats"], id="a scale and a key"),
+        pytest.param([FRAME], [label("Fees", y=460, size=14), *SCALE], TICKS, id="a title below"),
+        pytest.param([FRAME], [label("Fees", y=225), *SCALE], TICKS, id="a title in the type of the labels"),
+        pytest.param(
+            [FRAME],
+            [*(label(name, 100 + 150 * at, 225, size=10) for at, name in enumerate(["Bus", "Car", "Van"])), *SCALE],
+            ["Bus", "Car", "Van", *TICKS],
+            id="a larger key and no title",
+        ),
+        pytest.param([FRAME], [TITLE, *SCALE, label("Fees rose in May.", y=450)], TICKS, id="a note"),
+        pytest.param([FRAME], [TITLE, *SCALE, label("• Fees rose by a third", y=450)], TICKS, id="a point"),
+        pytest.param([FRAME], [TITLE, *SCALE, label("Figure 2: Fees", y=450)], TICKS, id="a caption"),
+        pytest.param([FRAME], [TITLE, *column("150", "100", "50", "0")], ["150", "100", "50", "0"], id="plain numbers"),
+        pytest.param([FRAME, *SLICES], [TITLE, *SHARES], ["Boats, 70%", "Cars, 30%"], id="a pie"),
+        pytest.param([FRAME, *bars(40, 90, 70)], [TITLE, *SHARES], ["Boats, 70%", "Cars, 30%"], id="bars"),
+        pytest.param([FRAME, PIE], [TITLE, *SHARES], [], id="a panel with an icon"),
+        pytest.param([FRAME, *SLICES], [TITLE, label("Cabinet, 4 June 2030")], [], id="a title block with a logo"),
+        pytest.param(GRID, [label("Fees", y=240), *SCALE, label("Boats", y=400)], [*TICKS, "Boats"], id="no frame"),
+        pytest.param(bars(40, 90, 70), SCALE, TICKS, id="bars without rules or a frame"),
+        pytest.param([PIE], SCALE, TICKS, id="a line without rules or a frame"),
+        pytest.param(GRID, [*SCALE, label("Next Steps", 100, 410, size=12)], TICKS, id="a heading under the plot"),
+        pytest.param(GRID, [*SCALE, label("Ferry fares", 440, 320)], TICKS, id="text beside the plot"),
+        pytest.param([AXIS], SCALE, [], id="figures that fall, and no plot"),
+    ],
+)
+def test_the_labels_of_a_chart_are_marked(shapes, runs, labels):
+    (only,) = layout_pages(page(runs, shapes=shapes))
+    marked = [block for block in blocks(only) if block.is_chart_label]
+    assert sorted(block.text for block in marked) == sorted(labels)
+    assert all(block.kind == "paragraph" and block.label is None for block in marked)
+
+
+def test_a_bold_label_is_no_heading():
+    (only,) = layout_pages(page([TITLE, *SCALE, run("Boats", 300, 450, size=9, bold=True)], shapes=[FRAME]))
+    assert (blocks(only)[-1].text, blocks(only)[-1].kind) == ("Boats", "paragraph")

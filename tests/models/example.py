@@ -18,6 +18,7 @@ BLOCKS = (
         uncorrected_text="Funds\nIn May\nFund | Held\nRoof | £990",
         where=OVER,
     ),
+    m.SectionBlock(kind="paragraph", text="40%", is_chart_label=True, where=HERE),
 )
 
 

@@ -91,6 +91,7 @@ class Block:
         bold, italic, underlined, capitals: Whether all of it, punctuation aside, has that style.
         centred: Whether it is centred between the margins.
         in_chart: Whether it is the title, a label or the key of a drawn chart.
+        is_chart_label: Whether it is a tick, a value, a label or the key of a drawn chart, and so no running text.
         indent: Left edge of its text, in points from the left edge of the page.
         lead: The bold or underlined words at its start, if the rest is plain.
         bold_spans: Each span of bold words, if not all of it is bold.
@@ -123,6 +124,7 @@ class Block:
     capitals: bool = False
     centred: bool = False
     in_chart: bool = False
+    is_chart_label: bool = False
     indent: float = 0.0
     lead: str = ""
     bold_spans: tuple[str, ...] = ()

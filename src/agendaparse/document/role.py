@@ -62,6 +62,7 @@ class RoleName(StrEnum):
     SECTION_HEADING = "section heading"
     SECTION_TEXT = "section text"
     FOOTNOTE = "footnote"
+    CHART_LABEL = "label of a chart"
     RAG_CELL = "cell of a RAG table"
 
 

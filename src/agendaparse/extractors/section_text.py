@@ -181,6 +181,7 @@ def _text_block(block: Block, ctx: Context) -> models.SectionBlock | None:
         level=None if block.kind == "paragraph" else max(block.level, 1),
         label=label,
         text=block.text,
+        is_chart_label=block.is_chart_label,
         where=ctx.cite_lines(block) or ctx.cite_each(block.where),
     )
     if not _spans_pages(record.where):

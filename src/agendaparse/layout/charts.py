@@ -2,12 +2,12 @@
 
 import re
 from bisect import bisect
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from math import isclose
+from typing import NamedTuple
 
-from agendaparse.document import Block, Box, Item, Page, Run, Shape
-from agendaparse.grammar.sentences import has_finite_verb, is_finished
+from agendaparse.document import Box, Page, Run, Shape
 from agendaparse.grammar.values import parse_float
 from agendaparse.layout.tolerances import ALIGNED_PT
 from agendaparse.utils.grouping import group_by, group_consecutive
@@ -18,7 +18,6 @@ MIN_PLOT_PT = 40.0  # the width and the height of a pie or of a plotted line
 MIN_FRAME_PT = 90.0  # the width and the height of a chart
 MAX_FRAME_SHARE = 0.6  # of the page's area; a larger one is a border or a background
 MAX_TITLE_RISE_PT = 50.0  # from the top of a scale to that of its title, in a chart without a frame
-MAX_TITLE_WORDS = 20
 
 _TICK = re.compile(r"(?P<minus>[-−(]?)£?(?P<number>\d[\d,]{0,14}(?:\.\d{1,4})?) ?(?:%|k|m|bn)?\)?")
 _NIL = ("-", "–", "£-")  # as accounts print zero, beside "(20)" for a negative number
@@ -26,34 +25,37 @@ _NIL = ("-", "–", "£-")  # as accounts print zero, beside "(20)" for a negati
 _Tick = tuple[Run, float]  # a number that may be on a scale, and its value
 
 
-def mark_chart_text(items: Iterable[Item], page: Page) -> None:
-    """Set `in_chart` on the blocks that are printed inside a chart."""
-    blocks = [item for item in items if isinstance(item, Block) and item.lines]
-    if not page.shapes or not blocks:
-        return
-    for chart in chart_boxes(page):
-        inside = [block for block in blocks if _is_inside(block.lines[0].box, chart)]
-        if not any(map(_is_prose, inside)):  # otherwise it is a panel of text
-            for block in inside:
-                block.in_chart = True
+class Chart(NamedTuple):
+    """A drawing that may be a chart.
+
+    Attributes:
+        box: Its frame, or else the space beside its scale.
+        is_framed: Whether it has a frame.
+        scale: The area of its upright scale, if it has one.
+        has_bars_or_slices: Whether bars or a pie are drawn in it. That is not sought in a chart with a scale.
+    """
+
+    box: Box
+    is_framed: bool
+    scale: Box | None = None
+    has_bars_or_slices: bool = False
 
 
-def _is_prose(block: Block) -> bool:
-    """Whether a block is a long sentence. The labels of an axis may be joined into a block that is as long."""
-    return block.word_count > MAX_TITLE_WORDS and (is_finished(block.text) or has_finite_verb(block.text))
-
-
-def chart_boxes(page: Page) -> set[Box]:
-    """The areas of a page's charts: the frame around a scale, bars or a plot, or else the space beside a scale."""
+def find_charts(page: Page) -> list[Chart]:
+    """The charts of a page: each frame around a scale, bars or a plot, and each scale without a frame."""
     frames = [shape.box for shape in page.shapes if _may_frame_chart(shape, page)]
-    charts: set[Box] = set()
+    charts: dict[Box, Chart] = {}
     for scale in _scales(_ticks(page.runs)):
-        beside = Box(scale.x1, scale.top - MAX_TITLE_RISE_PT, page.width, scale.bottom)
-        charts.add(_frame_around(scale, frames) or beside)
-    if frames:
-        plots = (*_bars(page.shapes), *(shape.box for shape in page.shapes if _is_plot(shape)))
-        charts.update(frame for plot in plots if (frame := _frame_around(plot, frames)))
-    return charts
+        frame = _frame_around(scale, frames)
+        box = frame or Box(scale.x1, scale.top - MAX_TITLE_RISE_PT, page.width, scale.bottom)
+        charts[box] = Chart(box, frame is not None, scale)
+    for bars in _bars(page.shapes) if frames else ():
+        if frame := _frame_around(bars, frames):
+            charts.setdefault(frame, Chart(frame, is_framed=True, has_bars_or_slices=True))
+    for plot in filter(_is_plot, page.shapes):
+        if (frame := _frame_around(plot.box, frames)) and frame not in charts:
+            charts[frame] = Chart(frame, is_framed=True, has_bars_or_slices=has_pie(frame, page))
+    return list(charts.values())
 
 
 def has_pie(area: Box, page: Page) -> bool:
@@ -78,14 +80,30 @@ def plot_areas(page: Page) -> list[Box]:
     areas = [area for scale in _sideways_scales(numbers) if (area := _plot_along(scale, page.shapes))]
     areas += _figures_after_bars(numbers, page.shapes)
     for scale in _scales(numbers):
-        ticks = [run.box for run in page.runs if _is_inside(run.box, scale)]
-        beside = [shape for shape in page.shapes if shape.box.x0 >= scale.x1 and shape.box.overlap_y(scale) > 0]
-        marks = [*(shape.box for shape in beside if shape.kind == "rule"), *_bars(beside)]
-        level = [mark for mark in marks if any(abs(mark.bottom - tick.mid_y) < tick.height / 4 for tick in ticks)]
-        if level := [mark for mark in level if mark.width >= MIN_PLOT_PT and mark.x0 - scale.x1 < MIN_PLOT_PT]:
+        if level := _level_with_ticks(scale, page):
             frames = [shape.box for shape in page.shapes if _may_frame_chart(shape, page)]
             areas.append(scale._replace(x1=(_frame_around(scale, frames) or Box.around(level)).x1))
     return areas
+
+
+def plot_beside(scale: Box, page: Page) -> Box | None:
+    """The area of an upright scale with the rules, bars and lines that are plotted on it; None if there are none."""
+    beside = _shapes_beside(scale, page)
+    drawn = [*_level_with_ticks(scale, page), *_bars(beside), *(shape.box for shape in beside if _is_plot(shape))]
+    return Box.around([scale, *drawn]) if drawn else None
+
+
+def _level_with_ticks(scale: Box, page: Page) -> list[Box]:
+    """The rules and groups of bars that start beside a scale, at the height of one of its ticks."""
+    ticks = [run.box for run in page.runs if is_inside(run.box, scale)]
+    beside = _shapes_beside(scale, page)
+    marks = [*(shape.box for shape in beside if shape.kind == "rule"), *_bars(beside)]
+    level = [mark for mark in marks if any(abs(mark.bottom - tick.mid_y) < tick.height / 4 for tick in ticks)]
+    return [mark for mark in level if mark.width >= MIN_PLOT_PT and mark.x0 - scale.x1 < MIN_PLOT_PT]
+
+
+def _shapes_beside(scale: Box, page: Page) -> list[Shape]:
+    return [shape for shape in page.shapes if shape.box.x0 >= scale.x1 and shape.box.overlap_y(scale) > 0]
 
 
 def _plot_along(ticks: Sequence[_Tick], shapes: Sequence[Shape]) -> Box | None:
@@ -136,11 +154,12 @@ def _may_frame_chart(shape: Shape, page: Page) -> bool:
 
 def _frame_around(box: Box, frames: Sequence[Box]) -> Box | None:
     """The outermost frame, because the plot area may have one of its own below the title."""
-    around = (frame for frame in frames if _is_inside(box, frame) and not _is_inside(frame, box))
+    around = (frame for frame in frames if is_inside(box, frame) and not is_inside(frame, box))
     return max(around, key=lambda frame: frame.height, default=None)
 
 
-def _is_inside(box: Box, frame: Box) -> bool:
+def is_inside(box: Box, frame: Box) -> bool:
+    """Whether a box is inside another, or on its edge."""
     return frame.contains(box.x0, box.top, ALIGNED_PT) and frame.contains(box.x1, box.bottom, ALIGNED_PT)
 
 

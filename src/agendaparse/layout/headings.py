@@ -126,7 +126,7 @@ def _is_heading(block: Block, body: float) -> bool:
     larger = bool(body and block.style and block.style.size >= HEADING_SIZE_RATIO * body)
     if not (block.bold or underlined or larger or (block.capitals and len(text) > 4)):
         return False
-    if len(block.lines) > MAX_LINES or len(text.split()) > MAX_WORDS:
+    if block.is_chart_label or len(block.lines) > MAX_LINES or len(text.split()) > MAX_WORDS:
         return False
     if not any(map(str.isalpha, text)) or _ADDRESS.match(text):
         return False

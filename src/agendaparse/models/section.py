@@ -38,6 +38,7 @@ class SectionBlock(Record):
     )
     label: str | None = Field(default=None, description="Number or bullet as printed ('2.1', '(a)', '•'), or null.")
     text: str = Field(default="", description="The text without its label; empty for a table.")
+    is_chart_label: bool = Field(default=False, description="True for the scale, labels and key of a drawn chart.")
     table: Table | None = Field(default=None, description="The table; null for other kinds.")
     row_pages: tuple[PdfPage, ...] = Field(
         default=(), description="For a table on several pages, the PDF page where each row starts; else empty."

@@ -44,3 +44,14 @@ def test_the_title_of_a_chart_is_text(title):
     found = printed(run(title, 240, 225, size=14, bold=True), shapes=shapes)
     assert (headings(found), found.implications) == (["Background"], ())
     assert title in found.text
+
+
+def test_the_scale_and_key_of_a_chart_are_not_paragraphs():
+    ticks = [run(str(150 - 50 * at), 100, 260 + 40 * at, size=9) for at in range(4)]
+    key = run("Moorings", 400, 240, size=9)
+    chart = [run("Harbour Funding", 240, 220, size=14), key, *ticks]
+    frame = Shape("frame", Box(80, 200, 520, 390), stroke=0)
+    found = printed(*chart, run("Ferry Fares", 100, 405, bold=True), shapes=[frame])
+    assert [(part.number, part.heading) for part in found.content[-2:]] == [("1", "Background"), (None, "Ferry Fares")]
+    (paragraph,) = found.content[-2].paragraphs
+    assert paragraph.text.split() == "The pier is old. Harbour Funding".split()

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Box, Page, Run
 from agendaparse.layout.aligned_tables.numeric import find_numeric_tables
-from agendaparse.layout.charts import chart_boxes, has_pie
+from agendaparse.layout.charts import find_charts, has_pie
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure, is_whole_amount
@@ -241,7 +241,7 @@ def _is_chart(block: Block, pages: Mapping[int, Page]) -> bool:
     page = pages[middle.page]
     if has_pie(Box.around([line.box for line in block.lines if line.page == middle.page]), page):
         return True
-    return any(chart.contains(middle.box.mid_x, middle.box.mid_y) for chart in chart_boxes(page))
+    return any(chart.box.contains(middle.box.mid_x, middle.box.mid_y) for chart in find_charts(page))
 
 
 def _has_columns_of_figures(block: Block) -> bool:
