@@ -20,7 +20,9 @@ def sheet(*texts, font="Arial", title_size=12, own=None, head=None, **changes):
     def styled(text):
         is_heading = text.startswith("# ")
         style = Style(font, title_size if is_heading else 12, is_heading, False, 0)
-        return replace(block(text.removeprefix("# "), heading=is_heading), style=style)
+        label = "1." if text.startswith("# 1. ") else None
+        words = text.removeprefix("# 1. ").removeprefix("# ")
+        return replace(block(words, heading=is_heading), label=label, style=style)
 
     return replace(page(0, own=own, running_head=head), items=list(map(styled, texts)), blank=not texts, **changes)
 
@@ -147,3 +149,27 @@ def test_without_pages_a_table_that_goes_on_after_a_stamp_starts_no_document(row
     last.items.append(table(["Part", "Cost"], ["Lamps", "£90"]))
     following = replace(sheet(), number=3, items=[table(row, row)])
     assert [start.page for start in attachment_starts([first, last, following], [], paged=False)] == expected
+
+
+LEGAL = ("# Legal implications", "The wall is ours.")
+FIRST = ("# 1. The Wall", PROSE)
+
+
+@pytest.mark.parametrize(
+    ("summary", "overleaf", "expected"),
+    [
+        ((), ("# Report title: The Sea Wall", *FIRST), []),
+        ((), FIRST, []),
+        ((), ("# A Sound Wall", *FIRST, *LEGAL), []),
+        (FIRST, ("# A Sound Wall", "# Background", PROSE, *LEGAL), []),
+        ((), ("# A Sound Wall", *FIRST), [2]),
+        ((), ("# Title: A Sound Wall", PROSE), [2]),
+        (FIRST, ("# Title: A Sound Wall", *FIRST), [2]),
+        (LEGAL, ("# A Sound Wall", *FIRST, *LEGAL), [2]),
+        ((), ("# A Sound Wall", "Appendix A to the report on the wall of the harbour.", *FIRST, *LEGAL), [2]),
+    ],
+)
+def test_the_text_of_a_report_follows_its_summary_sheet(summary, overleaf, expected):
+    first = sheet(*REPORT, *summary, *ENDED)
+    assert starts(first, sheet(*overleaf, title_size=20)) == expected
+    assert starts(first, sheet(*overleaf, font="Georgia")) == [2]

@@ -271,3 +271,28 @@ def test_an_underlined_link_is_a_paper_and_not_a_heading():
     link = replace(para("Survey (draft)", "https://example.org/survey"), lead="Survey")
     found = report_of([*items(f"{TOP}# Background papers"), link])
     assert [paper.title for paper in found.background_papers] == ["Survey (draft)"]
+
+
+@pytest.mark.parametrize(
+    ("mark", "last", "count"),
+    [
+        ("# ", "3. Equality Impact Assessment\n4. Legal implications\n5. Map", 5),
+        ("# ", "3. Equality Impact Assessment\n# 3. Contact\nAnn Ash", 3),
+        ("# ", "3. Recommendations\n4. Background papers\n5. Map", 5),
+        ("", "3. Equality Impact Assessment\n4. Map", 4),
+        ("", "3. Equality Impact Assessment", 3),
+        ("", "3. Legal implications\nThe pier is ours.", 2),
+        ("# ", "3. Background papers\nNone", 2),
+        ("# ", "# 3. Legal implications\nThe pier is ours.", 2),
+    ],
+)
+def test_an_entry_may_have_the_number_of_the_next_section(mark, last, count):
+    found = report(f"{NUMBERED_HEAD}That the pier be let.\n{mark}2. Appendices\n1. Chart\n2. Fees\n{last}")
+    assert len(found.appendices) == count
+
+
+def test_paragraphs_that_are_numbered_with_their_headings_are_no_list():
+    found = report(
+        f"{NUMBERED_HEAD}That the pier be let.\n2. Appendices\n3. Chart\n4. Background papers\n5. Tide Study"
+    )
+    assert (found.appendices, papers(found)) == (("3. Chart",), ["Tide Study"])
