@@ -92,6 +92,7 @@ class Block:
         centred: Whether it is centred between the margins.
         in_chart: Whether it is the title, a label or the key of a drawn chart.
         is_chart_label: Whether it is a tick, a value, a label or the key of a drawn chart, and so no running text.
+        in_footnote: Whether it is a footnote at the bottom of a page, or a further paragraph of one.
         indent: Left edge of its text, in points from the left edge of the page.
         lead: The bold or underlined words at its start, if the rest is plain.
         bold_spans: Each span of bold words, if not all of it is bold.
@@ -125,6 +126,7 @@ class Block:
     centred: bool = False
     in_chart: bool = False
     is_chart_label: bool = False
+    in_footnote: bool = False
     indent: float = 0.0
     lead: str = ""
     bold_spans: tuple[str, ...] = ()

@@ -65,7 +65,9 @@ def _is_footnote_above(item: Item, block: Block) -> bool:
 
 
 def is_footnote(block: Block, text_size: int = 0) -> bool:
-    """Whether a block starts with a superscript number, or with any mark in type smaller than `text_size`."""
+    """Whether a block is set as a footnote, or starts with a raised number or a mark in type below `text_size`."""
+    if block.in_footnote:
+        return True
     printed = f"{block.label} {block.text[:4]}" if block.label else block.text
     if 0 < block.size <= FOOTNOTE_SIZE_RATIO * text_size and _FOOTNOTE_MARK.match(printed):
         return True
