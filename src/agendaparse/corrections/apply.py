@@ -250,6 +250,10 @@ def _diagnostic(comparison: Comparison) -> Diagnostic:
     elif comparison.state == "unplaced":
         code = "correction-unplaced"
         finding = "was corrected, but its record was not found, or several records match"
+    elif change.read == comparison.now and (cells := changed_cells(comparison.field, change.read, change.value)):
+        code = "correction-outdated"
+        changes = (f"{value_at(change.read, cell)!r} to {text!r}" for cell, text in cells.items())
+        finding = f"has a corrected cell that is now parsed differently. These are changed: {', '.join(changes)}"
     else:
         code = "correction-outdated"
         read = as_text(change.read)

@@ -14,6 +14,7 @@ from agendaparse.corrections.added import (
     main_words,
     unseen_records,
 )
+from agendaparse.corrections.cells import changed_cells, with_cells
 from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by, with_current_text
 from agendaparse.corrections.find import (
     MIN_SIMILARITY,
@@ -23,6 +24,8 @@ from agendaparse.corrections.find import (
     find_same,
     has_other_wording,
     is_empty,
+    is_in_place,
+    path_of,
     records_like,
     split_path,
     steps_of,
@@ -31,6 +34,7 @@ from agendaparse.corrections.find import (
     with_field,
     words_of,
 )
+from agendaparse.corrections.moved_cells import Cell, find_cells
 from agendaparse.corrections.papers import (
     find_added_paper,
     find_record_or_paper,
@@ -45,10 +49,11 @@ from agendaparse.corrections.papers import (
     with_confirmed_path,
     with_current_path,
 )
-from agendaparse.corrections.reshaped import for_each_part, for_table, with_blank_headings, would_shift_cells
+from agendaparse.corrections.reshaped import for_each_part, for_table, width_of, with_blank_headings
 from agendaparse.corrections.saved import Change
 from agendaparse.corrections.struck import Match, find_struck
 from agendaparse.grammar.text import normalise
+from agendaparse.utils.grouping import group_by
 
 State = Literal["agreed", "needed", "outdated", "unplaced", "overruled"]
 """The parser now gives the corrected value (`agreed`), the same as before (`needed`) or a third one (`outdated`), or
@@ -111,10 +116,11 @@ def compare_all(result: Json, changes: Iterable[Change]) -> list[Comparison]:
 
     A record that is struck out does not count as one that was added, however alike they are. A correction of a
     record that is now several has a comparison for each, and an added record that is now found has one for each field
-    that differs.
+    that differs. So has each table in which the corrected cells of one table now are.
     """
     current = [with_current_path(result, change) for change in changes]
-    comparisons = [compare(result, part) for change in current for part in _for_parts(result, change) or [change]]
+    parts = (part for change in current for part in _for_parts(result, change) or [change])
+    comparisons = [comparison for part in parts for comparison in _compare(result, part)]
     comparisons = _with_unplaced_compared_again(result, comparisons)
     struck = [
         comparison.found.steps
@@ -157,12 +163,13 @@ def _with_unplaced_compared_again(result: Json, comparisons: list[Comparison]) -
             result, [comparison.change for comparison in comparisons if comparison.state == "unplaced"]
         )
     )
-    return [
-        compare(result, with_confirmed_path(comparison.change, unmoved))
-        if comparison.state == "unplaced"
-        else comparison
-        for comparison in comparisons
-    ]
+    compared = []
+    for comparison in comparisons:
+        if comparison.state == "unplaced":
+            compared += _compare(result, with_confirmed_path(comparison.change, unmoved))
+        else:
+            compared.append(comparison)
+    return compared
 
 
 def _for_fields(result: Json, comparison: Comparison) -> list[Comparison]:
@@ -222,7 +229,9 @@ def _compare_found_field(change: Change, found: Found) -> Comparison:
 def _for_parts(result: Json, change: Change) -> list[Change]:
     steps = split_path(change.path)[0]
     saved = Found(steps, _saved_record(change))
-    return [] if change.action == "add" else for_each_part(change, records_like(result, steps), saved)
+    if change.action == "add" or _is_for_grid(change):
+        return []
+    return for_each_part(change, records_like(result, steps), saved)
 
 
 def _repeated(result: Json, comparison: Comparison) -> tuple[Found, ...]:
@@ -262,36 +271,83 @@ def _unseen_beside(known: list[Found], change: Change) -> list[Found]:
 
 
 def compare(result: Json, change: Change) -> Comparison:
-    """Compare a result with one correction.
+    """Compare a result with one correction. If its cells are now in several tables, this is for the first of them.
 
     Args:
         result: A pack as plain JSON data.
         change: The correction.
     """
+    return _compare(result, change)[0]
+
+
+def _compare(result: Json, change: Change) -> list[Comparison]:
     change = with_current_path(result, change)
-    if change.action == "correct":
-        return _compare_field(result, change)
-    return _compare_strike(result, change) if change.action == "strike" else _compare_addition(result, change)
+    if change.action == "strike":
+        return [_compare_strike(result, change)]
+    if change.action == "add":
+        return [_compare_addition(result, change)]
+    found = _corrected_record(result, change)
+    if _is_for_grid(change):
+        return _compare_grid(result, change, found)
+    return [_compare_found_field(change, found) if found else Comparison(change, "unplaced")]
 
 
-def _compare_field(result: Json, change: Change) -> Comparison:
+def _corrected_record(result: Json, change: Change) -> Found | None:
     steps, field = split_path(change.path)
     known, sought = _candidates_for_change(result, steps, change)
     found = find_record_or_paper(known, sought, field, change.value) if field else None
     if found is None or may_be_another(found, sought, known, change):
-        return Comparison(change, "unplaced")
+        return None
     holder = value_at(found.record, field[:-1])
     if not isinstance(holder, dict) or field[-1] not in holder:
-        return Comparison(change, "unplaced")
+        return None
     corrected = Found(sought.steps, with_field(sought.record, field, change.value))
-    if has_other_wording(found, sought) and has_other_wording(found, corrected):
-        return Comparison(change, "unplaced")
-    now = value_at(found.record, field)
-    if "colours" in found.record and field in (("rows",), ("columns",)):
-        change = for_table(with_blank_headings(change), found.record)
-        if would_shift_cells(change, now):
-            return Comparison(change, "unplaced")
-    return Comparison(change, _state(now, change), found, now)
+    return None if has_other_wording(found, sought) and has_other_wording(found, corrected) else found
+
+
+def _is_for_grid(change: Change) -> bool:
+    steps, field = split_path(change.path)
+    return steps[-2:-1] == ("tables",) and field in (("columns",), ("rows",), ("colours",))
+
+
+def _compare_grid(result: Json, change: Change, found: Found | None) -> list[Comparison]:
+    """Compare the `columns`, `rows` or `colours` of a table. A saved grid replaces only the one that was read."""
+    steps, field = split_path(change.path)
+    change = with_blank_headings(change)
+    if found:
+        widened = for_table(change, found.record)
+        now = value_at(found.record, field)
+        shifts_cells = field == ("columns",) and now and widened.value and width_of(now) != width_of(widened.value)
+        if (change.read is None or now in (widened.read, widened.value)) and not shifts_cells:
+            return [Comparison(widened, _state(now, widened), found, now)]
+    values = changed_cells(field, change.read, change.value)
+    if not values or width_of(change.read) is None or field == ("colours",):  # without texts, no row can be identified
+        return [Comparison(change, "unplaced")]
+    saved = Found(steps, _saved_record(change))
+    tables = [table for table in records_like(result, steps) if table == found or is_in_place(table, saved)]
+    cells = find_cells(tables, change.read, values)
+
+    def outcome(steps: Steps) -> tuple[State, Steps]:
+        if (cell := cells.get(steps)) is None:
+            return "unplaced", ()
+        alone = change.model_copy(update={"read": value_at(change.read, steps), "value": values[steps]})
+        return _state(value_at(cell.found.record[cell.field], cell.steps), alone), (*cell.found.steps, cell.field)
+
+    return [
+        _compare_cells(change, state, {steps: values[steps] for steps in alike}, cells)
+        for (state, _), alike in group_by(values, outcome).items()
+    ]
+
+
+def _compare_cells(change: Change, state: State, values: dict[Steps, Any], cells: dict[Steps, Cell]) -> Comparison:
+    """The comparison for some cells of a saved grid. If they apply, it corrects their field as that is read today."""
+    if state in ("unplaced", "agreed"):
+        return Comparison(change.model_copy(update={"value": with_cells(change.read, values)}), state)
+    table, field, _ = cells[next(iter(values))]
+    now = table.record[field]
+    value = with_cells(now, {cells[steps].steps: text for steps, text in values.items()})
+    update = {"path": path_of((*table.steps, field)), "read": now, "value": value}
+    return Comparison(change.model_copy(update=update), state, table, now)
 
 
 def _compare_strike(result: Json, change: Change) -> Comparison:

@@ -49,7 +49,9 @@ def _combined(earlier: Comparison, later: Comparison) -> tuple[Comparison, bool]
         new_cells = changed_cells(field, second.read, second.value)
         if old_cells is not None and new_cells is not None:
             change = second.model_copy(update={"value": with_cells(first.value, new_cells)})
-            return replace(later, change=change), not old_cells.items() <= (old_cells | new_cells).items()
+            state = earlier.state if earlier.state == "outdated" else later.state
+            combined = replace(later, change=change, state=state)
+            return combined, not old_cells.items() <= (old_cells | new_cells).items()
     return later, not same_value(second.value, first.value)
 
 

@@ -82,15 +82,6 @@ def with_blank_headings(change: Change) -> Change:
     return change.model_copy(update={"value": _inserted(value, blank, "")})
 
 
-def would_shift_cells(change: Change, now: Any) -> bool:
-    """Whether corrected `rows` or `columns` would put the cells of a table under the wrong headings."""
-    if not (now and change.read):
-        return False
-    if change.path.endswith(".columns") and change.value:
-        return width_of(now) != width_of(change.value)
-    return width_of(now) not in (width_of(change.read), width_of(change.value))
-
-
 def for_table(change: Change, table: Json) -> Change:
     """Add to corrected `rows` or `columns` those that have only a colour, which tables lacked before JSON 1.5."""
     rows = table["rows"]
