@@ -15,7 +15,7 @@ from agendaparse.utils.encoding import as_saved
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.paths import expand_home
 
-_LATER_FIELDS: Final = ("within", "seen", "decision")  # of a change, which earlier files lack
+_LATER_FIELDS: Final = ("within", "seen", "decision", "kept")  # of a change, which earlier files lack
 
 
 class Change(BaseModel):
@@ -34,6 +34,8 @@ class Change(BaseModel):
             in its minute. Versions before 0.23 did not save them.
         decision: For a change that makes a motion decide something, the text of the decision that the page showed
             for it.
+        kept: For a deletion, the corrections inside the deleted record. They do not apply, but a review page has them
+            again if the record is restored.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")
@@ -47,6 +49,7 @@ class Change(BaseModel):
     within: tuple[dict[str, JsonValue], ...] | None = None
     seen: tuple[str, ...] | None = None
     decision: str | None = None
+    kept: tuple[Change, ...] | None = None
 
 
 class Corrections(BaseModel):

@@ -1,6 +1,7 @@
 """A paper with every type of field, and a user who corrects it on the review page."""
 
 import json
+from contextlib import contextmanager
 
 import agendaparse
 from agendaparse.corrections import with_corrections
@@ -67,6 +68,19 @@ class Reviewer:
     def reload(self):
         self.browser.refresh()
         self._start(correcting=True)
+
+    @contextmanager
+    def second_tab(self):
+        """Work on the same page in another tab, and then go back."""
+        first, address = self.browser.current_window_handle, self.browser.current_url
+        self.browser.switch_to.new_window("tab")
+        try:
+            self.browser.get(address)
+            self._start(correcting=True)
+            yield
+        finally:
+            self.browser.close()
+            self.browser.switch_to.window(first)
 
     def _start(self, *, correcting):
         wait_for(lambda: self.find_all("body[aria-busy=false]"))

@@ -9,7 +9,7 @@ from tests.corrections.wordings import CLAUSES, CORRECTED_CLAUSES, CORRECTED_TEX
 from tests.inspection.review.reviewing import DELETE, DOWN, ENTER, ESCAPE, html
 from tests.split import joining
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=6)]
+pytestmark = pytest.mark.extended
 
 BENCH, PLAQUE = "that a bench be bought.", "that a plaque be bought for the bench"
 DECISIONS, MOTION = f"{ITEM}.resolutions", f"{ITEM}.motions[0]"

@@ -12,7 +12,7 @@ from tests.cli.commands import run
 from tests.inspection.review.reviewing import BACKSPACE, CONTROL, COUNT, ENTER, ESCAPE, MOTION, PACK, TAB, html
 from tests.split import joining
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=6)]
+pytestmark = pytest.mark.extended
 
 ROW = "rag_tables[0].rows[0]"
 TABLE = "minutes[0].items[0].tables[0]"

@@ -8,7 +8,7 @@ from agendaparse.models import AgendaPack
 from tests.inspection.review.reviewing import COUNT, DOWN, ENTER, ESCAPE, MOTION, PACK, SHIFT, TAB
 from tests.split import joining
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=3)]
+pytestmark = pytest.mark.extended
 
 AYES = f"{MOTION}.vote.ayes"
 TITLES = ["Carpark", "Parking", "The park", *(f"Item {number}" for number in range(60)), "Park gates"]

@@ -5,13 +5,15 @@ from pathlib import Path
 
 import pytest
 
+import agendaparse
+from agendaparse.corrections.find import words_of
 from tests.inspection.review.reviewing import DELETE, DOWN, TAB, html
 from tests.split import joining
+from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.extended
 
 STEPS = 20
-RELOADS = 2
 READ_RECORDS = Path(__file__).with_name("shown.js").read_text("utf8")
 KEPT_PATHS = """const isKept = (path) => !path.some((_, end) => actionAt(path.slice(0, end + 1)) === "strike");
     return records().map(({ path }) => path).filter(isKept).map(formatPath);"""
@@ -48,7 +50,7 @@ NAMES = ["Ash", "Cllr. Elm", "Councillor Di Fir OBE", "Yew"]
 ENTRIES = {
     "minutes": {"date": ["10012035", "3 May 2035"]},
     "attendance": {"person": NAMES, "status": ["present", "apologies"]},
-    "items": {"title": ["Pier", "Kiosk"], "number": ["2", "5"]},
+    "items": {"title": ["Pier", "Piers", "Fens", "Ramps", "Kiosk"], "number": ["2", "5"]},
     "motions": {
         "text": TEXTS,
         "outcome": ["carried", "carried", "lost"],
@@ -138,10 +140,34 @@ class RandomReviewer:
 
     def save_and_reload(self):
         self.save()
-        listed = self.user.browser.execute_script(LISTED)
+        listed = self.listed()
         self.edit()  # which is not saved
         self.user.reload()
-        assert self.user.browser.execute_script(LISTED) == listed
+        assert self.listed() == listed
+
+    def delete_corrected_and_restore(self):
+        path = self.choose({"items", "motions", "resolutions"})
+        if not self.user.browser.execute_script("return Boolean(originalValue(parsePath(arguments[0])))", path):
+            return  # an added record would come back at the end of its list
+        self.enter(path, next(iter(ENTRIES[list_of(path)])))
+        self.save()
+        listed = self.listed()
+        self.user.press(path, "Delete")
+        self.user.save()
+        self.user.reload()
+        self.user.press(path, "Restore")
+        assert self.listed() == listed
+
+    def save_in_second_tab(self):
+        self.save()
+        with self.user.second_tab():
+            self.edit()
+            self.save()
+            listed = self.listed()
+        wait_for(lambda: self.listed() == listed)
+
+    def listed(self):
+        return self.user.browser.execute_script(LISTED)
 
     def click(self, button):
         if self.random.random() < 0.5:
@@ -161,8 +187,8 @@ class RandomReviewer:
             self.undo: 2,
         }  # fmt: skip
         steps = self.random.choices(list(weights), list(weights.values()), k=STEPS)
-        for _ in range(RELOADS):
-            steps.insert(self.random.randrange(STEPS), self.save_and_reload)
+        for step in (self.save_and_reload, self.delete_corrected_and_restore, self.save_in_second_tab):
+            steps.insert(self.random.randrange(STEPS), step)
         for step in steps:
             step()
         return self.save()
@@ -184,7 +210,22 @@ def differences(shown, parsed):
     return {} if shown == parsed else {"shown": shown, "parsed": parsed}
 
 
-@pytest.mark.release
+def assert_nothing_else_changed(parsed, result):
+    """The text loses only words that were corrected, and a corrected heading changes nothing below it."""
+    corrected = {"minutes", "sections", "corrections", "diagnostics", "quality"}
+    assert result.model_dump(exclude=corrected) == parsed.model_dump(exclude=corrected)
+    read = [one.read for one in result.corrections if one.action == "correct" and not one.path.endswith(".title")]
+    headings = {f"{item.number}. {item.title}" for item in parsed.minutes[0].items}
+    for old, new in zip(parsed.sections[0].blocks, result.sections[0].blocks, strict=True):
+        if old.full_text not in headings:
+            assert set(words_of(old.full_text)) - set(words_of(new.full_text)) <= set(words_of(read))
+    printed = " ".join(words_of([result.sections[0].text]))
+    as_parsed = {paragraph.text for item in parsed.minutes[0].items for paragraph in item.paragraphs}
+    for paragraph in (paragraph for item in result.minutes[0].items for paragraph in item.paragraphs):
+        assert paragraph.text in as_parsed or " ".join(words_of(paragraph.text)) in printed
+
+
+@pytest.mark.sample(every=5)
 @pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize("write", [joining.pdf, joining.word, html_with_table])
 def test_the_result_and_the_reopened_page_are_what_was_shown(user, write, seed):
@@ -200,6 +241,7 @@ def test_the_result_and_the_reopened_page_are_what_was_shown(user, write, seed):
     } == {}
     result = user.corrected(file)
     assert user.corrected(user.folder) == result  # the folder has every save
+    assert_nothing_else_changed(agendaparse.parse(paper), result)
 
     user.open(paper, corrections=file, correcting=False)
     assert run(LISTED) == listed

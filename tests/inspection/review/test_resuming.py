@@ -4,17 +4,17 @@ import json
 
 import pytest
 
-from tests.inspection.review.reviewing import ESCAPE, PACK, html
+from tests.inspection.review.reviewing import ESCAPE, MOTION, PACK, html
 from tests.support.waiting import wait_for
 
 pytestmark = pytest.mark.extended
 
 NAME = "membership[0].person"
 ADDED = "minutes[0].attendance[0].person"
-TABLE = "minutes[0].items[0].tables[0]"
+ITEM = "minutes[0].items[0]"
+TABLE = f"{ITEM}.tables[0]"
 
 
-@pytest.mark.release
 def test_cells_that_are_corrected_before_and_after_a_reload_are_both_kept(user):
     user.open()
     user.enter(f"{TABLE}.rows[0][0]", "Tar")
@@ -49,7 +49,6 @@ def test_a_page_with_corrections_reloads_as_it_was_last_saved(user):
     assert (pack.meeting.committee, pack.meeting.venue) == ("Harbour Committee", "The Quay")
 
 
-@pytest.mark.release
 def test_added_records_that_are_deleted_can_be_restored_after_a_reload(user):
     items = "minutes[0].items"
     user.open()
@@ -69,6 +68,49 @@ def test_added_records_that_are_deleted_can_be_restored_after_a_reload(user):
         "Kiosk": ["to let the Kiosk"],
         "Slipway": ["to let the Slipway"],
     }
+
+
+@pytest.mark.parametrize("way", ["reload", "open", "review"])
+def test_a_deleted_record_has_its_corrections_again_when_it_is_restored(user, way):
+    user.open()
+    user.paste(f"{ITEM}.title", "Quay")
+    user.paste(f"{TABLE}.rows[0][1]", "95")
+    user.paste(f"{MOTION}.vote.ayes.people[0].name", "Elm")
+    user.press(f"{MOTION}.vote", "Delete vote")
+    user.save()
+    user.press(ITEM, "Delete")
+    file = user.save()
+    assert user.corrected(user.folder).minutes[0].items == ()
+    if way != "reload":
+        user.browser.execute_script("localStorage.clear()")
+    user.open(corrections=file if way == "review" else None)
+    if way == "open":
+        user.find("#file").send_keys(str(file))
+    wait_for(lambda: user.changes == [f"strike {ITEM}"])
+    user.press(ITEM, "Restore")
+    assert f"strike {MOTION}.vote" in user.changes
+    user.press(f"{MOTION}.vote", "Restore vote")
+    user.save()
+    (item,) = user.corrected(user.folder).minutes[0].items
+    assert (item.title, item.tables[0].rows) == ("Quay", (("Paint", "95"),))
+    assert item.motions[0].vote.ayes.people[0].name == "Elm"
+
+
+def test_a_save_in_another_tab_is_taken_up_unless_there_is_unsaved_work(user):
+    user.open()
+    with user.second_tab():
+        user.paste("meeting.venue", "The Quay")
+        user.save()
+    wait_for(lambda: user.changes == ["correct meeting.venue"])
+    user.paste(NAME, "Ann Ashe")
+    notice = user.find("#earlier")
+    user.browser.execute_script("showNotice()")
+    with user.second_tab():
+        user.paste("meeting.committee", "Pier Committee")
+        user.save()
+    wait_for(lambda: notice.text)
+    assert user.changes == ["correct meeting.venue", f"correct {NAME}"]
+    assert "are not on this page" in notice.text
 
 
 def test_a_page_of_a_corrected_result_goes_on_from_its_file_or_says_that_it_lacks_it(user):

@@ -10,7 +10,7 @@ from tests.corrections.wordings import CLAUSES, TEXT
 from tests.inspection.review.reviewing import COUNT, DELETE, ESCAPE, MOTION, PACK, TAB, html
 from tests.split import joining
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=4)]
+pytestmark = pytest.mark.extended
 
 DECISIONS = f"{ITEM}.resolutions"
 DECISION = f"{DECISIONS}[0]"

@@ -61,9 +61,11 @@ function undoAll() {
 }
 
 // The changes, without those inside a record that is itself added or deleted.
-function savedChanges() {
-  const isInsideChange = (path) => path.some((_, end) => actionAt(path.slice(0, end)));
-  return [...CHANGES.values()].filter(({ path }) => !WITHDRAWN.has(formatPath(path)) && !isInsideChange(path));
+// Given a deleted record, they are those that it will have again if it is restored.
+function savedChanges(deleted = []) {
+  const ownerOf = (path) => path.slice(0, Math.max(0, path.findLastIndex((_, end) => actionAt(path.slice(0, end)))));
+  const isSaved = (path) => !WITHDRAWN.has(formatPath(path)) && formatPath(ownerOf(path)) === formatPath(deleted);
+  return [...CHANGES.values()].filter(({ path }) => isSaved(path));
 }
 
 // The records of a list, without deleted ones.

@@ -28,11 +28,16 @@ function resume(file) {
   dropChanges();
   DATA.follows = [...file.follows, file.saved];
   DATA.settled = file.changes.slice(0, file.settled);
-  restoreChanges(file.changes.slice(file.settled).map((change) => ({ ...change, steps: parsePath(change.path) })));
+  restoreChanges(file.changes.slice(file.settled).flatMap(pageChanges));
   file.withdrawn?.forEach(restoreWithdrawn);
   redraw();
   const message = `This page goes on from the corrections that you saved on ${formatMoment(file.saved)}.`;
   showEarlierFiles(message, actionButton("Start again", startAgain));
+}
+
+// A saved change as `restoreChanges` takes it. Those that a deleted record keeps are made before it is deleted.
+function pageChanges({ action, path, value, kept = [] }) {
+  return [...kept.flatMap(pageChanges), { action, steps: parsePath(path), value }];
 }
 
 // The next file still follows the earlier ones, and so takes their changes back.

@@ -1,11 +1,12 @@
 """The corrections that a review page starts from."""
 
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
-from agendaparse.corrections import Comparison, Corrections, compare_all, load_corrections
+from agendaparse.corrections import Change, Comparison, Corrections, compare_all, load_corrections
 from agendaparse.corrections.conflicts import describe_conflict, without_conflicts
+from agendaparse.corrections.find import Json
 from agendaparse.corrections.unused import warn_unless_used
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
@@ -23,7 +24,7 @@ def saved_work(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[str, Co
         return {"changes": [], "settled": [], "follows": []}
     changes: list[dict[str, object]] = []
     settled = []
-    for comparison in without_conflicts(compare_all(pack.model_dump(mode="json"), saved.changes)):
+    for comparison in _with_kept(pack.model_dump(mode="json"), saved.changes):
         if comparison.applies:
             changes += _page_changes(comparison)
         elif comparison.state == "overruled":
@@ -31,6 +32,14 @@ def saved_work(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[str, Co
         else:
             settled.append(comparison.change.model_dump(mode="json"))
     return {"changes": changes, "settled": settled, "follows": [*saved.follows, saved.saved]}
+
+
+def _with_kept(result: Json, changes: Iterable[Change]) -> Iterator[Comparison]:
+    """Compare some corrections. Before a deletion come those that its record has again if it is restored."""
+    for comparison in without_conflicts(compare_all(result, changes)):
+        if comparison.applies and comparison.change.kept:
+            yield from _with_kept(result, comparison.change.kept)
+        yield comparison
 
 
 def _corrections_for(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[str, Corrections]) -> Corrections | None:

@@ -45,7 +45,8 @@ function savedChange({ action, path }) {
     const added = { read: earlier.map(mainWords), value: savedValue(path) };
     return { action, path: formatPath(list), ...added, ...identityOf(list.slice(0, -1)), ...shownBeside(owner) };
   }
-  const known = { action, path: formatPath(path), ...identityOf(owner) };
+  const kept = action === "strike" ? savedChanges(path).map(savedChange) : [];
+  const known = { action, path: formatPath(path), ...identityOf(owner), ...(kept.length > 0 && { kept }) };
   if (action === "strike" && typeof path.at(-1) === "number") return known;
   const value = savedValue(path); // a deleted field is saved as corrected to null
   return { ...known, action: "correct", read: originalValue(path), value, ...shownBeside(owner) };
@@ -89,8 +90,8 @@ function scalarFields(record) {
 
 // The added records that are deleted, each with its list or field. No file has them, but they outlast a reload.
 function withdrawnRecords() {
-  const isInsideDeleted = (path) => path.some((_, end) => actionAt(path.slice(0, end)) === "strike");
-  const paths = [...WITHDRAWN].map(parsePath).filter((path) => valueAt(path) && !isInsideDeleted(path));
+  const isInsideAnother = (path) => path.some((_, end) => WITHDRAWN.has(formatPath(path.slice(0, end))));
+  const paths = [...WITHDRAWN].map(parsePath).filter((path) => valueAt(path) && !isInsideAnother(path));
   return paths.map((path) => {
     const place = typeof path.at(-1) === "number" ? path.slice(0, -1) : path;
     const steps = place.map((step, at) => (typeof step === "number" ? savedIndex(place.slice(0, at), step) : step));

@@ -85,7 +85,7 @@ function whereTheyDiffer(...texts) {
 function placeView(path) {
   const owners = path.slice(0, -1).map((_, end) => valueAt(path.slice(0, end + 1)));
   const owner = owners.map((record) => record.title || record.person?.name).findLast(Boolean);
-  const valueOf = actionAt(path.slice(0, 6)) === "strike" ? originalValue : valueAt; // changes inside it are not saved
+  const valueOf = actionAt(path.slice(0, 6)) === "strike" ? originalValue : valueAt; // changes inside it do not apply
   const motion = path[4] === "motions" && path.length > 5 && valueOf(path.slice(0, 6));
   const words = motion?.text?.length > MAX_QUOTED_CHARS ? `${motion.text.slice(0, MAX_QUOTED_CHARS)}…` : motion?.text;
   const debate = motion && [`motion ${path[5] + 1}`, words].filter(Boolean).join(": ");
