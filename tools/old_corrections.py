@@ -2,8 +2,9 @@
 
     python -m tools.old_corrections [--every N] [COMMIT_OR_SOURCE_TREE ...]
 
-Each record that has changed since the release is deleted, and has its text, person or last cell corrected. The exit
-code is 1 if a correction fails without a warning. The old results are kept in build/old-results.
+Each record that has changed since the release is deleted, and has its text or person corrected. Every table has one
+cell corrected, and only that cell may change. The exit code is 1 if a correction fails without a warning. The old
+results are kept in build/old-results.
 """
 
 import argparse
@@ -16,8 +17,9 @@ from functools import cache
 from pathlib import Path
 
 import agendaparse
-from agendaparse.corrections import Change, correct
-from agendaparse.corrections.find import is_empty, is_nearby, path_of, records_like, steps_of, words_of
+from agendaparse.corrections import Change, compare, correct
+from agendaparse.corrections.cells import cells_in, with_cells
+from agendaparse.corrections.find import is_empty, is_nearby, path_of, records_like, steps_of, value_at, words_of
 from tools.accuracy.papers import fixture_papers, papers
 from tools.benchmark.bench import source_of
 from tools.folders import ROOT
@@ -31,6 +33,7 @@ MAIN_FIELDS = {
     f"{ITEM}.tables[0]": "rows", "reports[0].tables[0]": "rows", "reports[0].recommendations[0]": "text",
     "rag_tables[0].rows[0]": "title", "reports[0]": "author", "minutes[0]": "committee",
 }  # fmt: skip
+TABLES = [path for path, field in MAIN_FIELDS.items() if field == "rows"]
 MAX_RECORDS = 3  # of one kind in one paper
 MARK = "Zzyzx"
 PARSE = """
@@ -72,11 +75,9 @@ def scalar_fields(record):
 def changes_of(old, field):
     saved, read = {"record": scalar_fields(old.record), "where": old.where}, old.record[field]
     yield Change(action="strike", path=path_of(old.steps), **saved)
-    if field == "rows":
-        value = [*read[:-1], [*read[-1][:-1], MARK]]
-    else:
+    if field != "rows":
         value = read | {"name": MARK} if field == "person" else f"{read} {MARK}"
-    yield Change(action="correct", path=path_of((*old.steps, field)), read=read, value=value, **saved)
+        yield Change(action="correct", path=path_of((*old.steps, field)), read=read, value=value, **saved)
 
 
 def wording(found, field):
@@ -97,10 +98,7 @@ def outcome(pack, change, old, field, others):
         person, words = wording(old, field)
         left = {wording(one, field) for one in after if is_nearby(one, old)} - others
         return "CAME BACK" if any(who == person and text.strip() and text in words for who, text in left) else "applied"
-    marked = [one.record for one in after if MARK in str(one.record[field])]
-    if field == "rows" and any(len(one["columns"]) not in (0, len(one["rows"][-1])) for one in marked):
-        return "SHIFTED"
-    return "applied" if marked else "LOST"
+    return "applied" if any(MARK in str(one.record[field]) for one in after) else "LOST"
 
 
 def outcomes(released, pack):
@@ -113,6 +111,48 @@ def outcomes(released, pack):
             yield from ((change, outcome(pack, change, old, field, others)) for change in changes_of(old, field))
 
 
+def cell_changes(released):
+    """Yield the correction of the middle cell of each table, as a review page saves it: the whole grid."""
+    tables = (table for path in TABLES for table in records_like(released, steps_of(path)))
+    for number, table in enumerate(tables):
+        rows = table.record["rows"]
+        if filled := [steps for steps, text in cells_in(rows) if text]:
+            cell, mark = filled[len(filled) // 2], f"{MARK}{number}"
+            saved = {"record": scalar_fields(table.record), "where": table.where, "read": rows}
+            path = path_of((*table.steps, "rows"))
+            yield Change(action="correct", path=path, value=with_cells(rows, {cell: mark}), **saved), cell, mark
+
+
+def cells_of(result):
+    """The text of each heading and cell of a result's tables, by its path."""
+    tables = (table for path in TABLES for table in records_like(result, steps_of(path)))
+    grids = ((table.record[field], (*table.steps, field)) for table in tables for field in ("columns", "rows"))
+    return {steps: text for grid, path in grids for steps, text in cells_in(grid, path)}
+
+
+def cell_outcomes(released, pack):
+    """Apply the corrections of all tables together. Each has its own mark, by which its cell is found."""
+    today = pack.model_dump(mode="json")
+    changes = list(cell_changes(released))
+    before = cells_of(today)
+    after = cells_of(correct(pack, [change for change, _, _ in changes]).model_dump(mode="json"))
+    changed = {steps for steps in before | after if before.get(steps) != after.get(steps)}
+    is_rest_same = all(steps in before and after.get(steps, "").startswith(MARK) for steps in changed)
+    for change, cell, mark in changes:
+        marked = [steps for steps in changed if after.get(steps) == mark]
+        if not is_rest_same or len(marked) > 1:
+            yield change, "CHANGED OTHER CELLS"
+        elif compare(today, change).state in ("unplaced", "outdated"):
+            yield change, "cell warned"
+        elif not marked:
+            yield change, "LOST"
+        else:
+            row = value_at(change.read, cell[:1])
+            has_same_text = list(words_of(before[marked[0]])) == list(words_of(row[cell[1]]))
+            is_same_row = set(words_of(row)) <= set(words_of(value_at(today, marked[0][:-1])))
+            yield change, "cell applied" if has_same_text and is_same_row else "CHANGED ANOTHER CELL"
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("commits", nargs="*", default=RELEASES, metavar="COMMIT")
@@ -123,7 +163,7 @@ def main():
     for commit in args.commits:
         counts = Counter()
         for paper, released in old_results(commit, chosen[:: args.every]):
-            for change, found in outcomes(released, parsed(paper)):
+            for change, found in (*outcomes(released, parsed(paper)), *cell_outcomes(released, parsed(paper))):
                 counts[found] += 1
                 if found.isupper():
                     has_failed = True

@@ -2,7 +2,8 @@
 
 from typing import Any
 
-from agendaparse.corrections import Change
+from agendaparse.corrections import Change, correct
+from agendaparse.corrections.find import split_path, steps_of, value_at
 from agendaparse.models import AgendaPack, Where
 
 PAPER = b"""Elmbury Parish Council
@@ -26,3 +27,17 @@ def change(action: str, path: str, **values: Any) -> Change:
 
 def codes(corrected: AgendaPack) -> list[str]:
     return [diagnostic.code for diagnostic in corrected.diagnostics]
+
+
+def corrected(pack, path, value):
+    """Correct one field, as the review page would."""
+    result = pack.model_dump(mode="json")
+    record = value_at(result, split_path(path)[0])
+    saved = {name: field for name, field in record.items() if isinstance(field, str) or name in ("columns", "person")}
+    made = change(
+        "correct", path, record=saved, where=record["where"], within=(), value=value,
+        read=value_at(result, steps_of(path)),
+    )  # fmt: skip
+    after = correct(pack, [made])
+    assert not [code for code in codes(after) if code.startswith("correction-")]
+    return after

@@ -6,30 +6,14 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.corrections import correct
-from agendaparse.corrections.find import split_path, steps_of, value_at
 from agendaparse.corrections.full_text.misreadings import replaced, replacements_in
 from agendaparse.corrections.full_text.places import texts_in
 from agendaparse.matching.copies.files import print_hash
-from tests.corrections.changes import at, change, codes
+from tests.corrections.changes import at, corrected
 from tests.split import joining
 
 SENTENCE = "that £412 be spent on the old pier in May."
 PRINTED = f"It was resolved {SENTENCE} The lamps cost £412 too."
-
-
-def corrected(pack, path, value):
-    """Correct one field, as the review page would."""
-    result = pack.model_dump(mode="json")
-    record = value_at(result, split_path(path)[0])
-    saved = {name: field for name, field in record.items() if isinstance(field, str) or name in ("columns", "person")}
-    made = change(
-        "correct", path, record=saved, where=record["where"], within=(), value=value,
-        read=value_at(result, steps_of(path)),
-    )  # fmt: skip
-    after = correct(pack, [made])
-    assert not [code for code in codes(after) if code.startswith("correction-")]
-    return after
 
 
 @pytest.mark.parametrize(
@@ -41,6 +25,8 @@ def corrected(pack, path, value):
         (PRINTED, SENTENCE, SENTENCE.replace("old pier", "oldpier"), PRINTED.replace("old pier", "oldpier")),
         ("Cllr Srnith moved it.", "Srnith", "Smith", "Cllr Smith moved it."),
         ("Hall £10 Old lamps £48", "Hall £10; Old lamps £48", "Hall £10; Old ramps £48", "Hall £10 Old ramps £48"),
+        ("Cllr Ash moved it.", "Ash", "Ash-Wetherington", "Cllr Ash-Wetherington moved it."),
+        ("Cllrs Ash and Ash-Elm", "Ash", "Nash", "Cllrs Nash and Ash-Elm"),
         ("Target: 3 days", "3", "8", "Target: 8 days"),
         ("to meet again in May", "to meet again in May", "to meet again in June", "to meet again in June"),
         (f"{SENTENCE} {SENTENCE}", SENTENCE, SENTENCE.replace("4", "9"), f"{SENTENCE} {SENTENCE}".replace("4", "9")),

@@ -16,6 +16,7 @@ BLOCKS = (
         row_lines=((8, 8),),
         page_breaks=((5, 3),),
         uncorrected_text="Funds\nIn May\nFund | Held\nRoof | £990",
+        correction_note="[Correction: title: Reserves]",
         where=OVER,
     ),
     m.SectionBlock(kind="paragraph", text="40%", is_chart_label=True, where=HERE),

@@ -25,6 +25,7 @@ _FUNCTIONS: Final = {
     "papers_for": ("agendaparse.matching.meeting_papers", "papers_for"),
     "with_current_flags": ("agendaparse.matching.upgrade", "with_current_flags"),
     "upgrade": ("agendaparse.matching.upgrade", "upgrade"),
+    "with_corrected_text": ("agendaparse.corrections.stored", "with_corrected_text"),
     "interests": ("agendaparse.matching.interests", "link_declarations"),
     "renew_origins": ("agendaparse.models.context.origins", "renew_origins"),
     "wording_source": ("agendaparse.matching.substantive", "wording_source"),

@@ -56,6 +56,9 @@ class SectionBlock(Record):
     uncorrected_text: str | None = Field(
         default=None, description="Its `full_text` as parsed, if a correction changed that; else null."
     )
+    correction_note: str | None = Field(
+        default=None, description="The corrected values that its text lacks, for Markdown and chunks; else null."
+    )
     exempt: bool = Field(default=False, description="True in an exempt section or in private business.")
     where: Evidence = ()
 

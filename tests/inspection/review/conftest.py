@@ -1,4 +1,4 @@
-"""The tests share one Chromium, because it is slow to start. A test that names Firefox as `browser` has its own."""
+"""The tests share their browsers, which are slow to start. A test has Chromium, unless it names others as `browser`."""
 
 import pytest
 
@@ -17,15 +17,19 @@ def shared_chromium(downloads):
         yield found
 
 
+@pytest.fixture(scope="session")
+def shared_firefox(downloads):
+    with firefox(downloads) as found:
+        yield found
+
+
 @pytest.fixture
 def browser(request, downloads):
-    if getattr(request, "param", "chromium") == "firefox":
-        with firefox(downloads) as found:
-            yield found
-    else:
-        found = request.getfixturevalue("shared_chromium")
-        yield found
-        found.execute_script("window.storage?.()?.clear()")  # or the next test would go on from what this one saved
+    found = request.getfixturevalue(f"shared_{getattr(request, 'param', 'chromium')}")
+    yield found
+    found.execute_script("window.storage?.()?.clear()")  # or the next test would go on from what this one saved
+    for file in downloads.glob("*.json"):
+        file.unlink()
 
 
 @pytest.fixture

@@ -17,9 +17,10 @@ MAX_SHORT_TOKENS: Final = 3  # of a name or sum, which is compared by its charac
 MIN_LIKENESS: Final = 0.5  # the share of tokens or characters that a misreading has right
 MAX_STRAY_TOKENS: Final = 2  # that a correction removes from the text; more are printed, but are not of this record
 MIN_MATCHED_TOKENS: Final = 6  # that identify a place in the text, if the value has as many
+CONTEXT_TOKENS: Final = 2  # on each side of the changed words, in a note
 
-# "pier", "4,120.50", "1.2m" or "£". A semicolon is none, because a record may join the lines of a list with it.
-_TOKEN: Final = re.compile(r"\w+(?:[.,]\d\w*)*|[^\s;]")
+# "pier", "Ash-Elm", "4,120.50", "1.2m" or "£". A semicolon is none, because a record may join lines with it.
+_TOKEN: Final = re.compile(r"\w+(?:[.,]\d\w*|-\w+)*|[^\s;]")
 
 
 class Replacement(NamedTuple):
@@ -62,7 +63,15 @@ def _has(keys: Sequence[str], part: Sequence[str]) -> bool:
     return f" {' '.join(part)} " in f" {' '.join(keys)} "
 
 
-def replacements_in(texts: Mapping[Steps, str], read: str, value: str, *, is_heading: bool) -> Iterator[Replacement]:
+def repeats(text: str, other: str) -> bool:
+    """Whether two texts are copies: they have the same words, or one is a long part of the other."""
+    shorter, longer = sorted((_Tokens({(): own}).keys for own in (text, other)), key=len)
+    return shorter == longer or (len(shorter) >= MIN_MATCHED_TOKENS and _has(longer, shorter))
+
+
+def replacements_in(
+    texts: Mapping[Steps, str], read: str, value: str, *, is_heading: bool, is_cited: bool = True
+) -> Iterator[Replacement]:
     """Yield the replacements that put a correction into the texts that its record was read from.
 
     Args:
@@ -70,6 +79,7 @@ def replacements_in(texts: Mapping[Steps, str], read: str, value: str, *, is_hea
         read: The parsed value.
         value: The corrected value.
         is_heading: Whether the value is printed at the start of its record.
+        is_cited: Whether the texts are only the record's own. If not, words that they have twice may be another's.
     """
     printed = _Tokens(texts)
     old = _Tokens({(): read})
@@ -79,12 +89,46 @@ def replacements_in(texts: Mapping[Steps, str], read: str, value: str, *, is_hea
         if len(added) > MAX_SHORT_TOKENS and _has(words_in(" ".join(printed.keys)), added):
             continue  # the parser left these words out of the record
         starts = _best_starts(printed.keys, old.keys, edit.old)
-        if len(starts) > 1 and len(old.keys) < MIN_MATCHED_TOKENS:  # only a whole sentence is corrected in each place
-            starts = starts[:1] if is_heading else []
+        if is_heading:
+            firsts = ((start, start - edit.old.start) for start in starts)
+            starts = [start for start, first in firsts if _stands_apart(printed, first, first + len(old.keys))][:1]
+        elif len(starts) > 1 and not (is_cited and len(old.keys) >= MIN_MATCHED_TOKENS):
+            starts = []  # only a whole sentence is corrected in each place
         for start in starts:
             end = start + len(old.keys[edit.old])
             if replacement := _replacement(printed.places, slice(start, end), value, new.places, edit.new):
                 yield replacement
+
+
+def _stands_apart(printed: _Tokens, start: int, end: int) -> bool:
+    """Whether some tokens start or end their text, or follow a label or number. A mention in a sentence does not."""
+    if start <= 0 or end >= len(printed.keys):
+        return True
+    before, first, last, after = (printed.places[index].steps for index in (start - 1, start, end - 1, end))
+    return before != first or after != last or not printed.keys[start - 1].isalpha()
+
+
+def missing_words(texts: Iterable[str], read: str, value: str) -> str:
+    """The part of a corrected value that some texts lack, with a little context; "" if they have all that changed."""
+    printed = words_in(" ".join(texts).casefold())
+    old = _Tokens({(): read})
+    new = _Tokens({(): value})
+    missing = []
+    for operation, start, end, first, last in SequenceMatcher(None, old.keys, new.keys, autojunk=False).get_opcodes():
+        is_left_out = operation == "delete" and (end - start > MAX_STRAY_TOKENS or start == 0 or end == len(old.keys))
+        if operation == "equal" or is_left_out:  # those words are printed, but are not of this record
+            continue
+        context = 0 if last - first >= MIN_MATCHED_TOKENS else CONTEXT_TOKENS
+        span = slice(max(first - context, 0), last + context)
+        if (words := words_in(" ".join(new.keys[span]))) and not _has(printed, words):
+            missing += new.places[span]
+    if not missing or _has(printed, words_in(value.casefold())):
+        return ""
+    if len(new.keys) < MIN_MATCHED_TOKENS:
+        return value
+    start = min(token.start for token in missing)
+    end = max(token.end for token in missing)
+    return f"{'… ' if start else ''}{value[start:end]}{' …' if end < len(value) else ''}"
 
 
 def replaced(text: str, replacements: Iterable[Replacement]) -> str:
@@ -121,6 +165,8 @@ def _look_alike(old: Sequence[str], new: Sequence[str]) -> bool:
         return False
     before = "".join(old)
     after = "".join(new)
+    if before and before in after.split("-"):  # "Ash" of "Ash-Wetherington"
+        return True
     return (has_digits(before) and has_digits(after)) or SequenceMatcher(None, before, after).ratio() >= MIN_LIKENESS
 
 

@@ -1,16 +1,26 @@
 """The blocks and paragraphs that a record was read from. They do not point to records, so they are found by place."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import takewhile
 from typing import Final
 
 from agendaparse.corrections.cells import cells_in
 from agendaparse.corrections.find import Found, Json, Steps, are_apart, may_overlap, records_like, value_at
+from agendaparse.grammar.text import letters_of
 from agendaparse.matching.item_starts import Item, item_starts
 from agendaparse.models import AgendaPack, Section
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.section import FRONT_KINDS
 
 _TEXT_FIELDS: Final = ("label", "number", "title", "notes", "text", "bullets", "columns", "rows", "table")
+_BELOW_TITLE_BLOCK: Final = (
+    "appendices",
+    "decision",
+    "executive_summary",
+    "purpose",
+    "reason_for_recommendation",
+    "supports",
+)
 
 
 class Places:
@@ -31,19 +41,34 @@ class Places:
             blocks = self._blocks_of_owner(found.steps)
         return _at(blocks, found)
 
+    def blocks_of_field(self, found: Found, name: str) -> list[Found]:
+        """The blocks that a field is read from. A paper or minute cites all its text, but its title is above that."""
+        match found.steps:
+            case ("minutes", _) if name not in ("concluded", "next_meeting"):
+                return self._blocks_of_owner(found.steps)
+            case ("minutes", _, "items", _) if name in ("number", "title"):
+                return _above(self.blocks_of(found), found.record["paragraphs"])
+            case ("reports", _) if name not in _BELOW_TITLE_BLOCK:
+                parts = found.record["content"]
+                return _above(self.blocks_of(found), [paragraph for part in parts for paragraph in part["paragraphs"]])
+        return self.blocks_of(found)
+
     def copies_of(self, found: Found) -> Iterator[dict[Steps, str]]:
         """Yield the texts of each other part of the result that repeats the running text at a record's place."""
         match found.steps:
             case ("minutes", _, "items", _, *_):
                 yield texts_of(_at(self._inside(found.steps[:4], ("paragraphs", 0)), found))
-            case ("reports", int(index), *inner):
+            case ("reports", _, *_):
                 report = found.steps[:2]
                 yield texts_of(_at(self._inside(report, ("content", 0, "paragraphs", 0)), found))
                 yield texts_of(_at(self._inside(report, ("implications", 0)), found))
-                if not inner:
-                    yield dict(texts_in(found.record["header"], (*report, "header")))
-                    if section := self._sections.section_of(self._pack.reports[index]):
-                        yield dict(texts_in(section.title, ("sections", self._indexes[id(section)], "title")))
+
+    def title_of_section(self, found: Found) -> dict[Steps, str]:
+        """The title of a report's section, by its path. Other records give none."""
+        match found.steps:
+            case ("reports", int(index)) if section := self._sections.section_of(self._pack.reports[index]):
+                return dict(texts_in(section.title, ("sections", self._indexes[id(section)], "title")))
+        return {}
 
     def _inside(self, owner: Steps, steps: Steps) -> list[Found]:
         records = records_like(value_at(self._result, owner), steps)
@@ -83,6 +108,18 @@ class Places:
         if following is None:
             return blocks[first:]
         return blocks[first : following.block + 1 if following.offset else following.block]
+
+
+def cites_own_words(found: Found) -> bool:
+    """Whether a record has a box or lines, and they hold no other text, as those of a paper or a minute do."""
+    has_place = found.is_positioned or any(place.get("lines") for place in found.where)
+    return has_place and found.record.keys().isdisjoint(("content", "items", "paragraphs"))
+
+
+def _above(blocks: Sequence[Found], paragraphs: Iterable[Json]) -> list[Found]:
+    """The first block, and those after it up to one of some paragraphs."""
+    body = {letters_of(paragraph["text"]) for paragraph in paragraphs} - {""}
+    return [*blocks[:1], *takewhile(lambda block: letters_of(block.record["text"]) not in body, blocks[1:])]
 
 
 def _at(records: Iterable[Found], found: Found) -> list[Found]:

@@ -73,6 +73,8 @@ def _spans(passage: Passage, max_chars: int) -> Iterator[_Span]:
         else:
             parts = _split(block.full_text, max_chars)
             yield from (_Span(text, block.where, headings, block.kind == "heading", block.exempt) for text in parts)
+        for note in _split(block.correction_note or "", max_chars):
+            yield _Span(note, block.where, headings, False, block.exempt)
 
 
 def _split(text: str, limit: int) -> Iterator[str]:

@@ -180,6 +180,8 @@ def _between(blocks: Sequence[SectionBlock], start: TextPosition, end: TextPosit
 def _part(block: SectionBlock, first: int, end: int | None) -> SectionBlock:
     """Some rows of a table, or some characters of a text."""
     block = block.model_copy(update={"page_breaks": ()})  # they count from the start of the whole block
+    if end is not None:
+        block = block.model_copy(update={"correction_note": None})  # the last part has it
     if block.table is None:
         return block.model_copy(update={"text": block.text[first:end].strip(), "label": None if first else block.label})
     where = evidence_of_rows(block, first, end or len(block.table.rows))

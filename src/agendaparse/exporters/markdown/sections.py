@@ -35,6 +35,8 @@ def section_blocks(section: Section, depth: int = 1) -> Iterator[str]:
     starts_with_title = first.kind == "heading" and first.label is None
     title = first.text if starts_with_title else section.kind.replace("_", " ").capitalize()
     yield md.heading(f"Item {section.agenda_item}: {title}" if section.agenda_item else title, depth)
+    if starts_with_title:
+        yield _note(first)
     yield from _body(section.blocks[starts_with_title:], depth)
 
 
@@ -83,6 +85,11 @@ def _body(blocks: Sequence[SectionBlock], depth: int) -> Iterator[str]:
                 yield md.heading(block.full_text, depth + len(open_levels))
             else:
                 yield md.labelled(block.label, block.text)
+            yield _note(block)
+
+
+def _note(block: SectionBlock) -> str:
+    return f"*{md.inline(block.correction_note)}*" if block.correction_note else ""
 
 
 def _is_list_item(block: SectionBlock) -> bool:
@@ -102,7 +109,7 @@ def _list(blocks: Sequence[SectionBlock]) -> str:
         indent = stack[-1].indent if stack else 0
         marker, content = _marker(block, sibling)
         same_list = sibling is not None and sibling.marker[-1] == marker[-1]
-        text += ("\n" if same_list else "\n\n") + f"{' ' * indent}{marker} {content}".rstrip()
+        text += ("\n" if same_list else "\n\n") + f"{' ' * indent}{marker} {content} {_note(block)}".rstrip()
         stack.append(_OpenItem(level, marker, indent + len(marker) + 1))
     return text.lstrip("\n")
 
