@@ -25,7 +25,7 @@ define install
 	&& $(UV_INSTALL) --reinstall-package agendaparse --editable '$(1)'; } || $(PIP_INSTALL) --editable '$(1)'
 endef
 
-.PHONY: check demo docs test test-nearest test-release test-model test-timing test-windows lint types imports
+.PHONY: check demo docs test test-nearest test-release test-model test-timing test-windows lint lint-scripts types imports
 .PHONY: help precommit accuracy archives compare floors train schema bench tables constraints wheel lowest
 
 ##@ Start
@@ -53,6 +53,9 @@ check: lint types imports ## lint, types and the direction of imports
 lint: $(VENV)/installed-check ## run ruff
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
+
+lint-scripts: node_modules/.package-lock.json ## run ESLint on the review page's scripts; needs Node.js 26
+	node_modules/.bin/eslint --max-warnings 0 src/agendaparse/inspection/review
 
 types: $(VENV)/installed-check ## run mypy
 	$(BIN)/mypy
@@ -158,6 +161,9 @@ constraints: ## pin the newest versions of the development tools
 	build/uv/bin/pip install --quiet uv
 	printf 'hatchling\neditables\nuv\n' | build/uv/bin/uv pip compile --quiet pyproject.toml - --extra dev --upgrade \
 		--universal --python-version 3.14 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
+
+node_modules/.package-lock.json: package.json package-lock.json
+	npm ci --ignore-scripts --no-audit --no-fund
 
 $(VENV)/bin/python:
 	$(PYTHON) -m venv $(VENV)

@@ -5,7 +5,7 @@ let shownMatches = []; // { button, show }
 let currentMatch = null; // the position of the one that Enter last showed
 
 // Searches the facts, the diagnostics and the text that is in no field. Whole words come first.
-function find(text) {
+function showMatches(text) {
   const query = comparable(text);
   const found = document.getElementById("found");
   found.hidden = query.length < (/^\d+$/.test(query) ? 1 : 2);
@@ -118,7 +118,7 @@ function stepThroughMatches(step) {
 
 function closeFind() {
   document.getElementById("find").value = "";
-  find("");
+  showMatches("");
 }
 
-document.getElementById("find").addEventListener("input", (event) => find(event.target.value));
+document.getElementById("find").addEventListener("input", (event) => showMatches(event.target.value));
