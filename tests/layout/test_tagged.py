@@ -184,3 +184,15 @@ def test_a_title_tagged_after_its_table_comes_first_if_it_is_printed_above(x, y,
     runs = [marked("Pier", 0), marked("Open", 1, x=200), marked("Harbour works", 2, y, x)]
     (only,) = layout_pages(page(runs), tags=[tag("Table", tag("TR", tag("TD", 0), tag("TD", 1))), tag("P", 2)])
     assert only.items[index].text == "Harbour works"
+
+
+def test_a_page_that_is_one_tag_is_laid_out_by_its_position() -> None:
+    def printed(number):
+        cells = [marked(text, 0, 400, x) for text, x in (("Oak", 72), ("Elm", 250), ("Ash", 420))]
+        runs = [marked("It is let.", 0), run("Ferry Fares", y=240, size=14, mcid=0), *cells]
+        return page([*runs, marked(str(number), 0, 800, 500)], number=number)
+
+    tree = Tag("Document", [Tag("Div", [(number, 0)]) for number in (1, 2, 3)])
+    first, *_ = layout_pages(*map(printed, (1, 2, 3)), tags=[tree])
+    assert texts(first)[:2] == ["It is let.", "Ferry Fares"]
+    assert [furniture.text for furniture in first.furniture] == ["1"]
