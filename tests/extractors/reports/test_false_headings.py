@@ -55,3 +55,9 @@ def test_the_scale_and_key_of_a_chart_are_not_paragraphs():
     assert [(part.number, part.heading) for part in found.content[-2:]] == [("1", "Background"), (None, "Ferry Fares")]
     (paragraph,) = found.content[-2].paragraphs
     assert paragraph.text.split() == "The pier is old. Harbour Funding".split()
+
+
+@pytest.mark.parametrize(("size", "left", "count"), [(13, 72, 3), (12, 72, 2), (13, 150, 2)])
+def test_a_line_in_slightly_larger_type_is_a_heading_where_others_start(size, left, count):
+    text = [run("Harbour Fees", y=200, size=16), *wrapped(BODY, y=230, width=430)]
+    assert len(headings(printed(*text, run("Ferry Fares", left, 570, size=size)))) == count

@@ -32,3 +32,16 @@ def test_a_heading_after_another_caption_stays_one(above):
 def test_sums_before_their_names_are_a_table(words, count):
     sums = table(["£40m", f"{words} loans"], ["£12m", f"{words} grants"], ruled=False)
     assert len(report_of([*items(TOP), replace(sums, method="tagged")]).tables) == count
+
+
+@pytest.mark.parametrize(
+    "between",
+    [
+        f"# Table 1: Last Year\n{ROWS}Fuel was cheap.",
+        f"# Chart of last year\n{ROWS}Fuel was cheap.",
+        "# Figure 1: Visits\nVisits rose.",
+        "# The ferry will not run in winter.\nFuel was cheap.",
+    ],
+)
+def test_a_table_without_a_caption_has_the_heading_of_its_section(between):
+    assert report(f"{TOP}# Spending\n{between}\n{ROWS}").tables[-1].title == "Spending"

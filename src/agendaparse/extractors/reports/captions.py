@@ -5,6 +5,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Role, RoleName, Table
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, section_kind_of
 from agendaparse.extractors.reports.structure import Caption
+from agendaparse.grammar.reports.headings import is_sentence
 from agendaparse.grammar.reports.recommendations import read_lead_in
 from agendaparse.grammar.tables.captions import TextLine, find_caption_lines, is_numbered_caption
 from agendaparse.utils.grouping import commonest
@@ -35,6 +36,7 @@ def find_captions(flow: Flow) -> dict[int, Caption]:
     blocks = {index: item for index, item in enumerate(flow) if isinstance(item, Block)}
     lines = [_text_line(item, body_size) if isinstance(item, Block) else None for item in flow]
     captions = find_caption_lines(lines)
+    explicit = {caption.title for caption in captions.values() if caption.is_explicit}
     found: dict[int, Caption] = {}
     heading: Block | None = None  # the title of a table that has none beside it
     for index, line in enumerate(lines):
@@ -50,9 +52,14 @@ def find_captions(flow: Flow) -> dict[int, Caption]:
             found[id(flow[index])] = Caption(
                 title, is_explicit, [blocks[at] for at in notes if blocks[at] is not title]
             )
-        elif line.is_heading and read_lead_in(line.text) is None:
+        elif _heads_section(line) and index not in explicit:
             heading = None if section_kind_of(blocks[index]) == "recommendations" else blocks[index]
     return found
+
+
+def _heads_section(line: TextLine) -> bool:
+    """Whether a line heads all that follows it, unlike a bold sentence or the caption of a picture."""
+    return line.is_heading and not (read_lead_in(line.text) or is_sentence(line.text) or is_numbered_caption(line.text))
 
 
 def _text_line(block: Block, body_size: float) -> TextLine:
