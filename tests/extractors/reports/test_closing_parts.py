@@ -54,3 +54,42 @@ def test_the_closing_record_gives_fields_and_no_part_of_the_outline():
     assert "Report History" not in [part.heading for part in found.content]
     assert [paper.title for paper in found.background_papers] == ["Survey of the Channel"]
     assert (found.key_decision, found.appendices) == (True, ("Appendix 1 - Chart",))
+
+
+HISTORY = (
+    "*Report deadline | 2 May 2030",
+    "*Date sent | 1 May 2030",
+    "*Key decision report | Yes",
+    "*Appendices | None",
+)
+
+
+@pytest.mark.parametrize(
+    ("title", "rows", "titles"),
+    [
+        ("Report History", HISTORY, ["Report History"]),
+        ("Report History", HISTORY[1:], []),
+        ("Timetable", HISTORY, []),  # it is text of that section
+    ],
+)
+def test_a_closing_record_with_unread_values_is_a_table(title, rows, titles):
+    found = report_of([*items(TOP), heading(title), grid(*rows)])
+    assert [table.title for table in found.tables] == titles
+    assert found.key_decision is True
+
+
+@pytest.mark.parametrize(
+    ("rows", "count"),
+    [
+        ("| HS - Harbour Services | FS - Ferry Services |\n| PS - Pier Services | TS - Tide Services |", 1),
+        ("| Name | Post | Office |\n| Bo Elm | Clerk | Quay |\n| Jo Fir | Pilot | Pier |", 0),
+        ("| Desk | Hours | Line |\n| Quay | Days | 01632 960111 |\n| Pier | Nights | Closed |", 0),
+    ],
+)
+def test_a_table_under_the_contacts_is_kept_unless_it_lists_them(rows, count):
+    assert len(report(f"{TOP}# Contact details\nAnn Ash, Clerk\n{rows}").tables) == count
+
+
+def test_a_table_of_one_row_is_kept():
+    (total,) = report(f"{TOP}| Total | 345.0 | 290.0 |").tables
+    assert total.rows == (("Total", "345.0", "290.0"),)

@@ -4,7 +4,8 @@ import datetime as dt
 from dataclasses import replace
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.reports.grids import grid_kind, is_data_table
+from agendaparse.extractors.reports.data_tables import is_data_table
+from agendaparse.extractors.reports.grids import grid_kind
 from agendaparse.extractors.reports.records.build import build_data_table
 from agendaparse.extractors.reports.structure import DataTable
 from tests.extractors.reports import build

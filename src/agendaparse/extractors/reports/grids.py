@@ -55,11 +55,6 @@ def grid_kind(table: Table) -> GridKind | None:
     return _kinds[table]
 
 
-def is_data_table(table: Table) -> bool:
-    """Whether a table holds at least two rows of data."""
-    return grid_kind(table) is None and len(filled_rows(table.rows)) > 1
-
-
 def _grid_kind(table: Table) -> GridKind | None:
     rows = filled_rows(table.rows)
     if _is_blank_for_signing(rows):
