@@ -48,6 +48,14 @@ _NOT_CURRENT = regex.compile(
            ) \b""",
     regex.IX,
 )
+_RATES_LIST = regex.compile(
+    rf"""(?ix)
+      \b(?:rated|flagged|rag|rating|status)\b (?:\ \w+){{0,2}} \ ['‘“(]?{_COLOUR}\b         # whose rating is red
+    | \b{_COLOUR}['’”)]?[\ -](?:rated|rag|rating|status)\b                                # red-rated targets
+    | \b(?:red|amber)\ (?:performance\ )?{_RATED}\b                                      # the amber risks
+    | \b{_RATED}\b (?:\ \w+){{0,5}} \ (?:are|were|remain|turned|to|as)\ (?:red|amber)\b     # two KPIs turned red"""
+)
+_DEFINES = regex.compile(r"(?i)\b(?:if|unless|when|means?|criteria|definitions?|not?|none|will|would|must|should)\b")
 
 _LABEL = r"(?:(?:overall|current|b?rag|status|rating|rated):?\ ){0,3}"
 _WORDS = r"\p{L}[\p{L}\ /'’-]{1,40}\p{L}"  # that may be a status
@@ -130,6 +138,15 @@ def heading_status(text: str) -> str:
         return ""
     found = [match for match in found if match["colour"]] or found
     return found[0].group() if len(found) == 1 and not _NOT_CURRENT.search(_ANY_STATUS.sub("", text)) else ""
+
+
+def listed_status(text: str) -> str:
+    """The only colour that the last sentence of a text gives to a list below it; empty if it has none."""
+    sentence = _SENTENCE_END.split(text)[-1][-MAX_CLAUSE_CHARS:]
+    if _DEFINES.search(sentence):
+        return ""
+    colours = {match["colour"].lower() for match in STATUSES.extend(_ANY_STATUS).finditer(sentence) if match["colour"]}
+    return colours.pop() if len(colours) == 1 and STATUSES.extend(_RATES_LIST).search(sentence) else ""
 
 
 def rated_title(text: str) -> RatedText | None:

@@ -16,6 +16,7 @@ from agendaparse.grammar.tables.status import RAG_NAME
 from agendaparse.grammar.text import folded_words
 from agendaparse.models import AgendaPack, RagRow
 from agendaparse.pipeline.checks.statuses.claims import RowIndex, claims, headings_of_rows, is_left_out
+from agendaparse.pipeline.checks.statuses.in_lists import check_rated_lists
 from agendaparse.pipeline.checks.statuses.in_margins import icon_beside, icons_by_page
 from agendaparse.pipeline.checks.statuses.in_tables import lines_of_table
 from agendaparse.pipeline.checks.statuses.in_text import group_status, status_at_end, statuses_in_text
@@ -43,6 +44,7 @@ def check_statuses(pack: AgendaPack, papers: Sequence[Paper], ctx: Context) -> N
     """
     rows = RowIndex((row for table in pack.rag_tables for row in table.rows), ctx)
     for paper in papers:
+        check_rated_lists(paper, pack, ctx)
         lines = list(_lines(paper))
         if any(line.marks for line in lines):
             _check_paper(paper, lines, rows, pack, ctx)
