@@ -90,6 +90,14 @@ def test_a_table_under_the_contacts_is_kept_unless_it_lists_them(rows, count):
     assert len(report(f"{TOP}# Contact details\nAnn Ash, Clerk\n{rows}").tables) == count
 
 
-def test_a_table_of_one_row_is_kept():
-    (total,) = report(f"{TOP}| Total | 345.0 | 290.0 |").tables
+def test_a_table_of_one_row_is_kept_once():
+    (total,) = report(TOP + "| Total | 345.0 | 290.0 |\nThe pier is old.\n" * 2).tables
     assert total.rows == (("Total", "345.0", "290.0"),)
+
+
+def test_a_table_below_the_closing_record_is_not_repeated_in_it():
+    below = ("*Officers consulted |  | ", "*Officer | *Asked | *Replied", "Clerk | Yes | No", "Pilot | Yes | Yes")
+    record = grid(*(f"{row} | " for row in ("*Report author | Ann Ash", "*Version | Final", *HISTORY[:3])), *below)
+    record.cells[-12].colspan = 3
+    history, consulted = report_of([*items(TOP), heading("Audit Trail"), record]).tables
+    assert (history.rows[-1][0], consulted.rows[-1][0]) == ("Key decision report", "Pilot")

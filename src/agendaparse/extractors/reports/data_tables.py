@@ -9,7 +9,7 @@ from agendaparse.extractors.common.amount_tables import holds_amounts
 from agendaparse.extractors.reports.contact_officers import lists_contacts
 from agendaparse.extractors.reports.equality import is_equality_form
 from agendaparse.extractors.reports.flow_blocks import Flow
-from agendaparse.extractors.reports.grids import grid_kind, lists_implications
+from agendaparse.extractors.reports.grids import grid_kind, lists_implications, split_table
 from agendaparse.extractors.reports.sections import ReportSection, Segmentation
 from agendaparse.extractors.reports.structure import Caption, DataTable
 from agendaparse.grammar.reports.headings import CLOSING_SECTIONS
@@ -38,7 +38,18 @@ def data_tables(
         elif item.sources and (record := records.pop(id(item.sources[0]), None)):
             heading = above if isinstance(above, Block) and above.has_role(RoleName.SECTION_HEADING) else None
             found.append(DataTable(record, Caption(heading)))
-    return found
+    return _without_repeated_rows(found)
+
+
+def _without_repeated_rows(tables: Sequence[DataTable]) -> list[DataTable]:
+    """Keep a table of one row only once. A register may print its totals at the top of each page."""
+    seen: set[str] = set()
+    kept = []
+    for data in tables:
+        if len(filled_rows(data.table.rows)) > 1 or data.table.text not in seen:
+            kept.append(data)
+            seen.add(data.table.text)
+    return kept
 
 
 def _fills_list(item: Item, section: ReportSection) -> bool:
@@ -62,5 +73,6 @@ def _closing_records(items: Sequence[Item], segments: Segmentation) -> list[Tabl
         return []
     labels = set(map(id, sources_of(unread)))
     text = set(map(id, sources_of(block for section in segments.sections for block in section.blocks)))
-    grids = ((item, set(map(id, blocks_in([item])))) for item in items if isinstance(item, Table))
+    parts = (part for item in items if isinstance(item, Table) for part in split_table(item))
+    grids = ((part, set(map(id, blocks_in([part])))) for part in parts)
     return [table for table, blocks in grids if len(blocks & labels) >= _MIN_UNREAD_FIELDS and blocks.isdisjoint(text)]
