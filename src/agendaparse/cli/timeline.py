@@ -51,9 +51,11 @@ def timeline(
       agendaparse timeline archive flood wall --hit 3 --format csv
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
-        from agendaparse.archive.displays.timeline import timeline_view
-        from agendaparse.archive.open import open_archive
+        from agendaparse.archive.open import archive_needed, open_archive
         from agendaparse.display.plain import to_text
+
+        with archive_needed():
+            from agendaparse.archive.displays.timeline import timeline_view
 
         target, output_format = choose_output(output, format, "text", bom=bom)
         with open_archive(archive) as opened:

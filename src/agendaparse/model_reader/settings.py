@@ -8,10 +8,11 @@ from pathlib import Path
 from typing import Any, Literal, get_args
 from urllib.parse import urlsplit
 
-from agendaparse.errors import UsageError
+from agendaparse.errors import MissingExtraError, UsageError
 from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.store import MANUAL
 from agendaparse.models import AgendaPack, Section
+from agendaparse.utils.extras import how_to_install
 from agendaparse.utils.paths import expand_home
 
 URL_VARIABLE = "AGENDAPARSE_MODEL_URL"
@@ -101,8 +102,13 @@ def answers_folder(answers: str | os.PathLike[str] | None) -> Path:
     """The folder of answers: the one given, or else one in the user's cache."""
     if answers is not None:
         return Path(expand_home(answers)).absolute()
-    from platformdirs import user_cache_path
-
+    try:
+        from platformdirs import user_cache_path
+    except ImportError as error:
+        raise MissingExtraError(
+            "A model needs the `model` extra to find the default folder for its answers.",
+            remedy=f"Name a folder with --answers or `answers=`. {how_to_install('model')}",
+        ) from error
     return user_cache_path("agendaparse") / "answers"
 
 
