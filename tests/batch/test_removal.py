@@ -18,7 +18,7 @@ from agendaparse.archive.storage.manifest import chunk_of, is_chunk_name, load_c
 from agendaparse.batch import traces
 from agendaparse.batch.jobs import Job, Setup
 from agendaparse.batch.progress import Progress
-from agendaparse.batch.removal import plan_removal
+from agendaparse.batch.removal import plan_removal, unfinished_removals
 from agendaparse.batch.work import parse_job
 from agendaparse.corrections import Change, Corrections
 from tests.archive.linking.editions import add, rows_of
@@ -404,6 +404,23 @@ def test_a_removal_that_is_killed_at_any_point_can_be_repeated(archive, tmp_path
         remove_papers(state, "june.md")
         assert not folders_with_secret(state)
         assert_same(state, archive)
+
+
+def test_an_interrupted_removal_of_a_paper_with_an_earlier_version_can_be_finished(archive, monkeypatch):
+    def kill(name):
+        if name.startswith("packs/"):  # the versions can no longer be compared
+            raise Killed
+
+    add(archive, {"/june.md": WITHDRAWN})
+    add(archive, {"/june.md": WITHDRAWN.replace("evicted", "warned")})
+    monkeypatch.setattr(lock, "_TAKEOVER_SECONDS", 0)
+    with monkeypatch.context() as patch:
+        after_each_change(patch, kill)
+        with pytest.raises(Killed):
+            remove_papers(archive, "june.md")
+    assert len(remove_papers(archive, "june.md").earlier_versions) == 1
+    assert not folders_with_secret(archive)
+    assert not unfinished_removals(open_store(archive))
 
 
 @pytest.mark.usefixtures("shared_workers")
