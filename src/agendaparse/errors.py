@@ -174,17 +174,17 @@ class SourceError(AgendaParseError):
             isinstance(reason, FileNotFoundError) or reason.errno == errno.EINVAL
         )  # Windows forbids "*" and ":"
         if is_missing and "://" in name:
-            return cls(
+            return MissingFileError(
                 f"{name!r} does not exist as a file: it is a URL.",
                 remedy="Check the address. Download the file first, or give its URL to `batch` or `run_batch`.",
             )
         if is_missing and "*" in name:
-            return cls(
+            return MissingFileError(
                 f"{name!r} does not exist as a file: it is a pattern.",
                 remedy="Check that it matches some files. Loop over `glob.glob(pattern)`, or give it to `batch`.",
             )
         if isinstance(reason, FileNotFoundError):
-            return cls(f"{name!r} does not exist.", remedy="Check the spelling and the current folder.")
+            return MissingFileError(f"{name!r} does not exist.", remedy="Check the spelling and the current folder.")
         if isinstance(reason, IsADirectoryError) or (_is_denied_on_windows(reason) and _can_list(name)):
             return cls(
                 f"{name!r} is a folder, not a file.",
@@ -243,6 +243,12 @@ def _can_list(path: str) -> bool:
     except OSError:
         return False
     return True
+
+
+class MissingFileError(SourceError, FileNotFoundError):
+    """A file or an archive does not exist. A handler for either base class catches it."""
+
+    errno = errno.ENOENT
 
 
 class DownloadTimeoutError(SourceError):

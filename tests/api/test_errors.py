@@ -1,5 +1,6 @@
 """The exceptions say what happened and what to do, and importing the package stays cheap."""
 
+import errno
 import pickle
 import subprocess
 import sys
@@ -80,7 +81,19 @@ def test_errors_survive_pickling(error: e.AgendaParseError) -> None:
     ],
 )
 def test_source_error_gives_the_reason(reason: OSError, message: str) -> None:
-    assert str(e.SourceError.for_path("a.pdf", reason)) == message
+    error = e.SourceError.for_path("a.pdf", reason)
+    assert str(error) == message
+    assert isinstance(error, FileNotFoundError) == isinstance(reason, FileNotFoundError)
+
+
+@pytest.mark.parametrize("function", ["parse", "extract_minutes", "review", "check", "open_archive"])
+@pytest.mark.parametrize("name", ["mistyped.pdf", "*.pdf"])
+def test_a_missing_file_is_also_a_file_not_found_error(function, name, tmp_path):
+    with pytest.raises(FileNotFoundError) as caught:
+        getattr(agendaparse, function)(tmp_path / name)
+    error = pickle.loads(pickle.dumps(caught.value))
+    assert isinstance(error, agendaparse.SourceError)
+    assert (str(error), error.remedy, error.errno) == (str(caught.value), caught.value.remedy, errno.ENOENT)
 
 
 @pytest.mark.parametrize(
@@ -157,5 +170,5 @@ def test_a_notebook_shows_the_call_and_the_remedy_without_the_frames_of_the_libr
         cell()
     call, message, remedy = caught.value._render_traceback_()
     assert call.endswith('in cell: agendaparse.parse("mistyped.pdf")')
-    assert message == "SourceError: 'mistyped.pdf' does not exist."
+    assert message == "MissingFileError: 'mistyped.pdf' does not exist."
     assert remedy.startswith("What to do: ")

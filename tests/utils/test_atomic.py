@@ -3,7 +3,8 @@ import stat
 
 import pytest
 
-from agendaparse import SourceError
+from agendaparse import MissingFileError, SourceError
+from agendaparse.exporters.output_files.writing import writing_output
 from agendaparse.utils.atomic import atomic_write, write_bytes
 
 
@@ -14,6 +15,12 @@ def test_a_failed_write_leaves_the_old_file_and_nothing_else(tmp_path):
         temporary.write_bytes(b"half")
         raise OSError("the disk failed")
     assert [path.read_bytes() for path in target.parent.iterdir()] == [b"old"]
+
+
+@pytest.mark.parametrize("name", ["file", os.devnull])
+def test_a_missing_input_is_not_blamed_on_the_output(tmp_path, name):
+    with pytest.raises(MissingFileError, match="input"), writing_output(tmp_path / name):
+        raise MissingFileError("The input does not exist.")
 
 
 @pytest.mark.skipif(os.name != "posix", reason="file modes")

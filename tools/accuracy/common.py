@@ -51,10 +51,9 @@ def archive_of(papers, cache, workers=1):
     Its name in `cache` is a hash that covers the package's code, so a changed parser is always run again.
     """
     from agendaparse.batch import run_batch  # needs the archive extra
-    from agendaparse.batch.progress import Progress
 
     package = sorted(Path(agendaparse.__file__).parent.rglob("*"))
     code = [file.read_bytes() for file in package if file.is_file() and file.suffix != ".pyc"]
     folder = cache / hashlib.sha256(b"".join([*code, *map(bytes, papers)])).hexdigest()[:12]
-    run_batch(papers, folder, workers=workers, ocr=False, progress=Progress())
+    run_batch(papers, folder, workers=workers, ocr=False, progress=False)
     return agendaparse.open_archive(folder)

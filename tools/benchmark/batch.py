@@ -11,7 +11,6 @@ import time
 from pathlib import Path
 
 from agendaparse.batch import run_batch
-from agendaparse.batch.progress import Progress
 
 
 def main() -> None:
@@ -31,7 +30,7 @@ def main() -> None:
         for run_number, workers in enumerate(options.workers):
             before = resource.getrusage(resource.RUSAGE_CHILDREN)
             started = time.perf_counter()
-            summary = run_batch([str(papers)], Path(folder, f"out{run_number}"), workers=workers, progress=Progress())
+            summary = run_batch([str(papers)], Path(folder, f"out{run_number}"), workers=workers, progress=False)
             seconds = time.perf_counter() - started
             after = resource.getrusage(resource.RUSAGE_CHILDREN)
             spent = after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime

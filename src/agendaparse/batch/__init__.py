@@ -53,7 +53,7 @@ def run_batch(
     engine: str | Engine = "local",
     cluster: str | None = None,
     chunk: int | None = None,
-    progress: Progress | None = None,
+    progress: bool | Progress | None = None,
     storage: Mapping[str, Any] | None = None,
     corrections: str | os.PathLike[str] | None = None,
     reset_corrections: bool = False,
@@ -79,7 +79,8 @@ def run_batch(
         engine: "local", "dask" or "ray"; or an existing engine, which is left open. Ray needs a running cluster.
         cluster: Address of a running cluster.
         chunk: Number of files that are committed together.
-        progress: The progress reporter. The default is a bar in a terminal or a notebook, and otherwise log lines.
+        progress: False to report nothing, or a progress reporter. The default is a bar in a terminal or a notebook,
+            and otherwise log lines.
         storage: Storage options for the archive's fsspec filesystem, such as credentials.
         corrections: A folder of corrections saved from review pages. The archive keeps them for later runs, and
             papers whose corrections have changed are parsed again.
@@ -110,7 +111,7 @@ def run_batch(
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
         from agendaparse.batch.jobs import DEFAULT_LIMITS, PROFILED, FileLimits, Setup
-        from agendaparse.batch.progress import suitable
+        from agendaparse.batch.progress import reporter_for
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
         from agendaparse.readers.pictures.availability import models_folder
         from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
@@ -138,7 +139,7 @@ def run_batch(
         council=council or (loaded.council if loaded else None), profile=loaded,
     )  # fmt: skip
     running_engine = make_engine(engine, workers=workers, cluster=cluster) if isinstance(engine, str) else engine
-    reporter = progress or suitable()
+    reporter = reporter_for(progress)
     try:
         with reporter, _model(settings, store, answers) as (model_setup, waiting, usage):
             _count_files(reporter, names, listed)
@@ -209,13 +210,8 @@ def _check_helpers(engine: object, progress: object) -> None:
     """Check the arguments whose types `checks_types` cannot see, because they are imported late."""
     if not isinstance(engine, str) and not hasattr(engine, "submit"):
         raise wrong_type(run_batch, "engine", engine, "'local', 'dask' or 'ray'")
-    if progress is not None and not hasattr(progress, "show_ocr"):
-        raise wrong_type(
-            run_batch,
-            "progress",
-            progress,
-            "None to show progress, or agendaparse.batch.progress.Progress() to hide it",
-        )
+    if not isinstance(progress, bool | None) and not hasattr(progress, "show_ocr"):
+        raise wrong_type(run_batch, "progress", progress, "True to show progress, or False to hide it")
 
 
 def _model(

@@ -216,6 +216,13 @@ class Notebook(Progress):
         return {"text/html": f"<progress{value}></progress> {text}", "text/plain": text}
 
 
+def reporter_for(progress: bool | Progress | None) -> Progress:
+    """Return the reporter that the argument `progress` of `run_batch` asks for."""
+    if progress is False:
+        return Progress()
+    return suitable() if progress is None or progress is True else progress
+
+
 def suitable() -> Progress:
     """Return a `Notebook` in a Jupyter kernel, a `Terminal` if standard error is a terminal, and `Lines` otherwise."""
     ipython = sys.modules.get("IPython")

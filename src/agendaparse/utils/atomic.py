@@ -36,6 +36,8 @@ def atomic_write(target: Path) -> Iterator[Path]:
             temporary.replace(target)
         finally:
             temporary.unlink(missing_ok=True)
+    except SourceError:  # a missing input is an `OSError` too
+        raise
     except OSError as error:
         raise SourceError.for_writing(target, error) from error
 

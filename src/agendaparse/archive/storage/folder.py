@@ -38,7 +38,7 @@ import pyarrow.parquet as pq
 from agendaparse.archive.inputs.files import filesystem_of, is_bucket, list_files, protocols_of
 from agendaparse.archive.inputs.found import FORMAT, is_mac_companion
 from agendaparse.archive.storage.compression import compress, decompress, has_checksum
-from agendaparse.errors import MissingExtraError, SourceError, UsageError
+from agendaparse.errors import MissingExtraError, MissingFileError, SourceError, UsageError
 from agendaparse.runtime.interruptions import is_from_signal_handler
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
 from agendaparse.utils.atomic import TEMPORARY_PREFIX, is_temporary_name, temporary_name, write_bytes
@@ -339,7 +339,7 @@ def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: 
         repair = f"make its content {json.dumps(_DESCRIPTOR)}"
         raise DamagedArchiveError.of(store, "archive.json", repair, is_missing=not store.exists("archive.json"))
     if not create:
-        raise SourceError(
+        raise MissingFileError(
             f"There is no archive at {text!r}.", remedy="Create one: agendaparse batch FOLDER --out ARCHIVE"
         )
     if not store.is_empty():

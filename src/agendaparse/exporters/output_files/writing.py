@@ -94,5 +94,7 @@ def _copying_to(stream: Path) -> Iterator[Path]:
             yield draft
             with draft.open("rb") as content, stream.open("ab") as destination:
                 shutil.copyfileobj(content, destination)
+    except SourceError:  # a missing input is an `OSError` too
+        raise
     except OSError as error:
         raise SourceError.for_writing(stream, error) from error
