@@ -4,10 +4,9 @@ from functools import cache
 
 import agendaparse
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import new_chunk
 from agendaparse.archive.writing.writer import write_chunk
-from tests.archive.small import ELMBURY, store_pack
+from tests.archive.small import ELMBURY, opened, store_at, store_pack
 
 
 def minutes(*items, date="4 June 2030", council=ELMBURY, body="Cabinet", present="Ann Ash, Bo Elm and Cy Oak"):
@@ -45,12 +44,12 @@ def parsed(text, form=None):
 
 
 def archive_of(folder, papers, council=None):
-    """Add some papers, given as path → text, to the archive in a folder."""
-    store = open_store(folder, create=True)
+    """Add some papers, given as path → text, to the archive in a folder or a `MemoryStore`."""
+    store = store_at(folder)
     rows = [
         store_pack(store, parsed(text), f"/srv/{path}") | {"name": path.rpartition("/")[2], "council": council}
         for path, text in papers.items()
     ]
     write_chunk(store, new_chunk(), rows)
     update_links(store, council=council)
-    return agendaparse.open_archive(folder)
+    return opened(folder)

@@ -4,6 +4,7 @@ import datetime as dt
 import hashlib
 from pathlib import Path
 
+import agendaparse
 from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import Store, open_store
@@ -14,6 +15,15 @@ ASHWICK = "Ashwick Borough Council"
 CABINET, SCRUTINY = "Cabinet", "Scrutiny Committee"
 FORMULA = '=HYPERLINK("http://evil.example";"Click")'
 DAYS = (dt.date(2030, 3, 5), dt.date(2030, 6, 4), dt.date(2030, 9, 3), dt.date(2030, 12, 3))
+
+
+def store_at(place: Store | Path | str) -> Store:
+    """The archive in a folder, or a `MemoryStore`, which is four times as quick but cannot be searched."""
+    return place if isinstance(place, Store) else open_store(place, create=True)
+
+
+def opened(place: Store | Path | str) -> agendaparse.Archive:
+    return agendaparse.Archive(place) if isinstance(place, Store) else agendaparse.open_archive(place)
 
 
 def at(page: int) -> tuple[m.Where, ...]:

@@ -16,7 +16,7 @@ from tests.batch.samples import shared_engine
 from tests.batch.stand_ins import run_batch
 from tests.matching.papers import report, unnamed
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=2)]
+pytestmark = pytest.mark.extended
 
 MINUTES = """# Harnwell District Council
 

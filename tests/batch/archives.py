@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from agendaparse.archive.storage.folder import Store, open_store
-from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.archive.storage.manifest import Catalogue, load_catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.tabular.definitions.schema import TABLES
 
@@ -20,16 +20,19 @@ MEASURED = {"recorded", "added", "seconds", "peak_mb"}
 
 def table(store: Store, name: str) -> list[dict[str, Any]]:
     """All rows of a table, in the order of their ids."""
-    catalogue = load_catalogue(store)
+    return _rows(load_catalogue(store), name)
+
+
+def _rows(catalogue: Catalogue, name: str) -> list[dict[str, Any]]:
     chunks = [chunk for chunk, manifest in catalogue.chunks.items() if name in manifest.tables]
-    rows = [row for chunk in chunks for row in read_part(store, name, chunk).to_pylist()]
+    rows = [row for chunk in chunks for row in read_part(catalogue.store, name, chunk).to_pylist()]
     return sorted(rows, key=lambda row: row["id"])
 
 
-def content(path: Path | str) -> dict[str, list[dict[str, Any]]]:
+def content(path: Store | Path | str) -> dict[str, list[dict[str, Any]]]:
     """All rows of all tables, without the times and memory figures that vary between runs."""
-    store = open_store(path)
-    tables = {name: table(store, name) for name in TABLES}
+    catalogue = load_catalogue(path if isinstance(path, Store) else open_store(path))
+    tables = {name: _rows(catalogue, name) for name in TABLES}
     for row in tables["files"]:
         for column in MEASURED:
             del row[column]
@@ -38,7 +41,7 @@ def content(path: Path | str) -> dict[str, list[dict[str, Any]]]:
     return tables
 
 
-def assert_same(one: Path | str, other: Path | str) -> None:
+def assert_same(one: Store | Path | str, other: Store | Path | str) -> None:
     """Assert that two archives have the same rows, without duplicates."""
     left, right = content(one), content(other)
     for name in TABLES:

@@ -9,7 +9,7 @@ from agendaparse.batch.progress import Progress
 from tests.archive.linking.editions import rows_of
 from tests.matching.papers import agenda, minutes, report, tracker, unnamed
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=2)]
+pytestmark = pytest.mark.extended
 
 PIER = unnamed(report("Pier Lease", "the pier be let"))
 DOCK = report("Dock Fees", "the fees be raised")

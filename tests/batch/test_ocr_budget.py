@@ -13,7 +13,7 @@ from agendaparse.runtime.ocr_monitor import OcrProgress
 from tests.batch.slow_scans import LOG, check_partial_result_and_retry, run
 from tests.runtime.papers import needs_ocr
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=2)]
+pytestmark = pytest.mark.extended
 
 
 @pytest.fixture

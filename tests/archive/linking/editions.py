@@ -3,9 +3,7 @@
 import datetime as dt
 from itertools import count
 
-import agendaparse
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import new_chunk
 from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
@@ -15,7 +13,7 @@ SECONDS = count()
 
 
 def add(folder, papers):
-    store, rows = open_store(folder, create=True), []
+    store, rows = small.store_at(folder), []
     for source, text in papers.items():
         pack = parsed(text) if isinstance(text, str) else text
         pack = pack.model_copy(update={"source": pack.source.model_copy(update={"name": source.rpartition("/")[2]})})
@@ -28,5 +26,5 @@ def add(folder, papers):
 
 
 def rows_of(folder, sql):
-    with agendaparse.open_archive(folder) as archive:
+    with small.opened(folder) as archive:
         return [row if len(row) > 1 else row[0] for row in archive.sql(f"{sql} order by all").fetchall()]

@@ -1,8 +1,6 @@
 """Build a linked archive from a few records."""
 
-import agendaparse
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import new_chunk
 from agendaparse.archive.writing.writer import write_chunk
 from tests.archive import small
@@ -24,5 +22,5 @@ def add(store, papers):
 
 
 def linked(folder, papers, **options):
-    update_links(add(open_store(folder, create=True), papers), **options)
-    return agendaparse.open_archive(folder)
+    update_links(add(small.store_at(folder), papers), **options)
+    return small.opened(folder)

@@ -13,7 +13,7 @@ def column(archive, name):
     return {row["source"].removeprefix("/srv/"): row[name] for row in archive.tables.files.rows()}
 
 
-def test_links_and_paper_numbers_lead_to_their_own_papers(tmp_path):
+def test_links_and_paper_numbers_lead_to_their_own_papers(store):
     link = '<a class="mgAiTitleLnk" href="documents/s1/Minutes.pdf">Minutes</a>'
     papers = {
         "a/page.html": saved_page((link, ""), ("Coast (Paper No. 30-1)", ""), ("Rents (Paper No. 30-12)", "")),
@@ -21,32 +21,32 @@ def test_links_and_paper_numbers_lead_to_their_own_papers(tmp_path):
         "b/minutes.md": minutes(council="", date="7 May 2030", present="Di Fir, Ed Yew and Flo Box"),
         "c/minutes.md": minutes(council=ASHWICK, date="7 May 2030"),
     }
-    archive = archive_of(tmp_path, papers)
+    archive = archive_of(store, papers)
     assert {path: item[-1] for path, item in column(archive, "item_id").items() if item} == {"a/x.md": "3"}
     assert column(archive, "council")["b/minutes.md"] is None
 
 
-def test_the_given_council_does_not_replace_a_printed_one(tmp_path):
+def test_the_given_council_does_not_replace_a_printed_one(store):
     papers = {
         "a/page.html": saved_page(("Apologies", ""), ("Quay", "")),
         "b/x.md": report("Lamps"),
         "c/y.md": minutes(council=""),
     }
-    found = column(archive_of(tmp_path, papers, ASHWICK), "council")
+    found = column(archive_of(store, papers, ASHWICK), "council")
     assert found == {"a/page.html": ELMBURY, "b/x.md": ELMBURY, "c/y.md": ASHWICK}
 
 
 @pytest.mark.parametrize(("present", "expected"), [("Ann Ash and Bo Elm", ELMBURY), ("Di Fir and Ed Ash", MISPRINT)])
-def test_names_that_differ_by_a_letter_are_one_council_only_with_the_same_members(tmp_path, present, expected):
-    archive_of(tmp_path, {"a.md": minutes(council=MISPRINT, body="Council", date="7 May 2030", present=present)})
-    archive = archive_of(tmp_path, {"b.md": minutes(body="Council")}, ELMBURY)
+def test_names_that_differ_by_a_letter_are_one_council_only_with_the_same_members(store, present, expected):
+    archive_of(store, {"a.md": minutes(council=MISPRINT, body="Council", date="7 May 2030", present=present)})
+    archive = archive_of(store, {"b.md": minutes(body="Council")}, ELMBURY)
     assert column(archive, "council") == column(archive, "committee") == {"a.md": expected, "b.md": ELMBURY}
     for table in ("persons", "items", "meetings"):
         assert {row["council"] for row in archive.tables[table].rows()} == {expected, ELMBURY}
 
 
-def test_an_exact_committee_name_is_not_ambiguous(tmp_path):
-    archive = archive_of(tmp_path, {"a.md": minutes(), "b.md": minutes(body="Cabinet Grants Committee")})
+def test_an_exact_committee_name_is_not_ambiguous(store):
+    archive = archive_of(store, {"a.md": minutes(), "b.md": minutes(body="Cabinet Grants Committee")})
     assert archive.meeting("Elmbury", "cabinet").committee == "Cabinet"
 
 

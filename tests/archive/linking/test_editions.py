@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.archive.writing.writer import rewrite_chunks
 from agendaparse.corrections import Change, correct
 from tests.archive import small
@@ -14,26 +15,27 @@ from tests.archive.linking.linked_archive import parsed
 from tests.batch.archives import assert_same
 from tests.matching.papers import agenda, minutes, report
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=5)]  # each case builds several archives
+pytestmark = pytest.mark.extended  # each case builds several archives
 
 JUNE_4, JUNE_11 = (f"elmbury district council|cabinet|2030-06-{day}" for day in ("04", "11"))
 
 
 @pytest.fixture
-def query(tmp_path):
+def query(store):
     """Link some papers together, and one by one in reverse. The archives must be the same."""
 
     def link(papers):
-        add(tmp_path / "together", papers)
+        add(store, papers)
+        apart = MemoryStore()
         for source in reversed(papers):
-            add(tmp_path / "apart", {source: papers[source]})
-        assert_same(tmp_path / "together", tmp_path / "apart")
-        return lambda sql: rows_of(tmp_path / "together", sql)
+            add(apart, {source: papers[source]})
+        assert_same(store, apart)
+        return lambda sql: rows_of(store, sql)
 
     return link
 
 
-def test_a_committee_that_meets_twice_on_one_day(query, tmp_path):
+def test_a_committee_that_meets_twice_on_one_day(query, store):
     rows = query({
         "/1.md": agenda("Licence for the Crown", time="2 pm"), "/2.md": agenda("Licence for the Swan", time="10 am"),
         "/3.md": minutes({"Licence for the Crown": "it be refused"}, time="2.05 pm"),
@@ -48,7 +50,7 @@ def test_a_committee_that_meets_twice_on_one_day(query, tmp_path):
     assert rows("select meeting, item_id from reports") == [(second, f"{second}|2")]
     assert rows("select meeting, count(*) from attendance group by all") == [(JUNE_4, 2), (second, 2)]
     assert rows("select count(*) from copies") == [0]
-    with agendaparse.open_archive(tmp_path / "together") as archive:
+    with small.opened(store) as archive:
         found = [
             archive.meeting("Elmbury", "Cabinet", "2030-06-04T14:00"),
             archive.meeting(small.ELMBURY, "Cabinet", "2030-06-04"),
@@ -66,14 +68,14 @@ def test_an_agenda_that_is_revised_with_another_time_is_one_meeting(query):
 
 
 @pytest.mark.parametrize("sums", [("£500", "£5,000"), ("£5,000", "£500")])
-def test_the_file_that_replaced_another_is_preferred(tmp_path, sums):
+def test_the_file_that_replaced_another_is_preferred(store, sums):
     for amount in sums:
-        add(tmp_path, {"/minutes.md": minutes({"Grant": f"{amount} be paid"})})
-    assert rows_of(tmp_path, "select text from resolutions") == [f"that {sums[1]} be paid."]
-    assert rows_of(tmp_path, "select code from diagnostics where code = 'editions-conflict'") == []
+        add(store, {"/minutes.md": minutes({"Grant": f"{amount} be paid"})})
+    assert rows_of(store, "select text from resolutions") == [f"that {sums[1]} be paid."]
+    assert rows_of(store, "select code from diagnostics where code = 'editions-conflict'") == []
 
 
-def test_conflicting_minutes_are_both_visible_until_one_is_approved(query, tmp_path):
+def test_conflicting_minutes_are_both_visible_until_one_is_approved(query, store):
     first, second = ({"Grant": f"{amount} be paid", "Ferry": "it be sold"} for amount in ("£500", "£900"))
     rows = query({"/a.md": minutes(first), "/b.md": minutes(second)})
     assert rows("select text from decisions") == ["that it be sold.", "that £500 be paid.", "that £900 be paid."]
@@ -82,7 +84,7 @@ def test_conflicting_minutes_are_both_visible_until_one_is_approved(query, tmp_p
     messages = "select message from diagnostics where code = 'editions-conflict'"
     assert rows(warned) == ["a.md", "b.md"]
     assert "a.md and b.md (2 Grant: £500 in one and £900 in the other)" in rows(messages)[0]
-    add(tmp_path / "together", {"/c.md": minutes(second, top="APPROVED MINUTES")})
+    add(store, {"/c.md": minutes(second, top="APPROVED MINUTES")})
     assert rows("select text from decisions") == ["that it be sold.", "that £900 be paid."]
     assert rows(warned) == rows(messages) == []
 
@@ -207,10 +209,10 @@ def test_a_report_follows_a_meeting_that_was_moved_twice(query):
 
 
 @pytest.mark.parametrize(("day", "held"), [(4, JUNE_4), (11, JUNE_11)])
-def test_only_an_agenda_for_the_same_meeting_withdraws_a_notice(tmp_path, day, held):
-    add(tmp_path, {"/latest.md": agenda("Pier Lease", note="CANCELLED")})
-    add(tmp_path, {"/latest.md": agenda("Ferry", day=day)})
-    assert rows_of(tmp_path, "select id from meetings") == [held]
+def test_only_an_agenda_for_the_same_meeting_withdraws_a_notice(store, day, held):
+    add(store, {"/latest.md": agenda("Pier Lease", note="CANCELLED")})
+    add(store, {"/latest.md": agenda("Ferry", day=day)})
+    assert rows_of(store, "select id from meetings") == [held]
 
 
 def test_a_meeting_with_minutes_was_held(query):

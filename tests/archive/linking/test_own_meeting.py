@@ -12,20 +12,20 @@ JUNE_4, JUNE_11 = (f"elmbury district council|cabinet|2030-06-{day}" for day in 
 MORNING = {"/am/agenda.md": agenda("Licence for the Swan", time="10 am")}
 
 
-def test_a_report_filed_under_another_day_finds_the_second_meeting_of_its_own_day(tmp_path):
+def test_a_report_filed_under_another_day_finds_the_second_meeting_of_its_own_day(store):
     papers = {
         "/pm/agenda.md": agenda("Licence for the Crown", time="2 pm"),
         "/old/minutes.md": minutes({"Ferry": "it be sold"}, day=1),
         "/old/report.md": report("Licence for the Crown", "it be refused"),
     }
-    add(tmp_path, MORNING | papers)
-    assert rows_of(tmp_path, "select item_id from reports") == [f"{JUNE_4}T14:00|2"]
+    add(store, MORNING | papers)
+    assert rows_of(store, "select item_id from reports") == [f"{JUNE_4}T14:00|2"]
 
 
-def test_cancelling_the_second_meeting_of_a_day_leaves_the_first(tmp_path):
+def test_cancelling_the_second_meeting_of_a_day_leaves_the_first(store):
     note = "The meeting due to be held on 4 June 2030 has been cancelled."
-    add(tmp_path, MORNING | {"/pm/agenda.md": agenda("Licence for the Crown", time="2 pm", note=note)})
-    assert rows_of(tmp_path, "select time, not_held from all_meetings") == [("10:00", None), ("14:00", "cancelled")]
+    add(store, MORNING | {"/pm/agenda.md": agenda("Licence for the Crown", time="2 pm", note=note)})
+    assert rows_of(store, "select time, not_held from all_meetings") == [("10:00", None), ("14:00", "cancelled")]
 
 
 def test_a_duplicate_stays_with_a_meeting_that_has_no_agenda(tmp_path):

@@ -12,10 +12,10 @@ def agenda(others):
     return f"# {BODY}\n\n{DATE}\n\n{members}\n\n## Agenda\n\n1. Apologies\n2. Pier\n3. Urgent Business\n"
 
 
-def test_minutes_that_fit_two_agendas_join_neither(tmp_path):
+def test_minutes_that_fit_two_agendas_join_neither(store):
     papers = {
         "north.md": agenda("Di Fir, Ed Yew, Flo Box, Gus Bay"),
         "south.md": agenda("Hal Lime, Ida Pine, Jo Teak, Kit Larch"),
         "minutes.md": minutes(("Pier", "RESOLVED that it be let."), date=DATE, council="", body=BODY, present=SHARED),
     }
-    assert len(archive_of(tmp_path, papers).tables.meetings) == 3
+    assert len(archive_of(store, papers).tables.meetings) == 3

@@ -24,20 +24,20 @@ def values(archive, column):
         ("council", "council", ["King's Elm-on-Sea Town Council", "Kings Elm on Sea Town Council"]),
     ],
 )
-def test_spellings_join_in_any_order(tmp_path, step, argument, column, names):
+def test_spellings_join_in_any_order(store, step, argument, column, names):
     for day, name in enumerate(names[::step], 1):
-        archive = archive_of(tmp_path, {f"{day}.md": minutes(date=f"{day} May 2030", **{argument: name})})
+        archive = archive_of(store, {f"{day}.md": minutes(date=f"{day} May 2030", **{argument: name})})
     assert values(archive, column) == {names[0]}
 
 
 @pytest.mark.parametrize(("given", "stored"), [(ELMBURY, ELMBURY), ("Elmbury Town Council", "Elmbury Council")])
-def test_only_a_principal_council_has_a_short_form(tmp_path, given, stored):
-    archive = archive_of(tmp_path, {"a.md": minutes(council="Elmbury Council", body="Council")}, given)
+def test_only_a_principal_council_has_a_short_form(store, given, stored):
+    archive = archive_of(store, {"a.md": minutes(council="Elmbury Council", body="Council")}, given)
     assert values(archive, "council") == values(archive, "committee") == {stored}
 
 
-def test_an_unread_committee_is_unknown(tmp_path):
-    assert values(archive_of(tmp_path, {"a.md": minutes(body="quayside folk")}), "committee") == {None}
+def test_an_unread_committee_is_unknown(store):
+    assert values(archive_of(store, {"a.md": minutes(body="quayside folk")}), "committee") == {None}
     assert committee_name("Committee", ELMBURY) is None
 
 
@@ -84,11 +84,11 @@ def agenda(council, body):
         (ELMBURY, "Health Board", "Elmbury Health Board"),
     ],
 )
-def test_a_meeting_is_counted_once_under_two_forms_of_its_name(tmp_path, folder, council, announced, minuted):
-    archive_of(tmp_path, {"agendas/a.md": agenda(council, announced)})
+def test_a_meeting_is_counted_once_under_two_forms_of_its_name(store, folder, council, announced, minuted):
+    archive_of(store, {"agendas/a.md": agenda(council, announced)})
     text = minutes(council=council, body=minuted)
     for paper in {f"{folder}/draft.md": text}, {f"{folder}/signed.md": f"{text}Signed"}:
-        archive = archive_of(tmp_path, paper)
+        archive = archive_of(store, paper)
         (meeting,) = archive.tables.meetings.rows()
         for table in "files", "items", "agenda_items", "minutes":
             assert {row["meeting"] for row in archive.tables[table].rows()} == {meeting["id"]}
@@ -103,10 +103,10 @@ def test_only_the_whole_name_of_the_place_may_be_left_out():
     assert essential_name("North Area Committee", council) != essential_name("East Area Committee", council)
 
 
-def test_two_bodies_with_similar_names_keep_their_keys(tmp_path):
-    archive_of(tmp_path, {"a.md": agenda(ELMBURY, "Area Committee") + "3. Pier Repairs\n4. Mooring Fees\n"})
+def test_two_bodies_with_similar_names_keep_their_keys(store):
+    archive_of(store, {"a.md": agenda(ELMBURY, "Area Committee") + "3. Pier Repairs\n4. Mooring Fees\n"})
     other = agenda(ELMBURY, "Elmbury Area Committee").replace("7.00", "2.00") + "3. Bus Shelter\n4. Play Area\n"
-    keys = {row["id"].partition("|")[2] for row in archive_of(tmp_path, {"b.md": other}).tables.meetings.rows()}
+    keys = {row["id"].partition("|")[2] for row in archive_of(store, {"b.md": other}).tables.meetings.rows()}
     assert keys == {"area committee|2030-06-04", "elmbury area committee|2030-06-04"}
 
 

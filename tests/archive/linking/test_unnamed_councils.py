@@ -14,6 +14,7 @@ from agendaparse.archive.linking.state import LinkState, mark_unlinked
 from agendaparse.archive.linking.unnamed_councils import find_unnamed_councils
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import LINK_STATES, load_catalogue
+from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.archive.writing.writer import remove_files
 from tests.archive.linking.linked_archive import add, linked
 from tests.archive.papers import minutes, report
@@ -225,12 +226,12 @@ def test_another_folder_counts_against_unless_it_is_for_a_committee_or_date(tmp_
         ("abcdeg", False, "Oak Hall", "oak", True),
     ],
 )
-def test_joining_a_named_council_from_elsewhere_takes_more(tmp_path, members, by_surname, hall, folder, joins):
+def test_joining_a_named_council_from_elsewhere_takes_more(store, members, by_surname, hall, folder, joins):
     papers = {
         "/papers/elm/0.md": held("abcdef", "Council", "June", "Elm Hall", council=ELMBURY, by_surname=by_surname),
         f"/papers/{folder}/1.md": held(members, "Council", "July", hall, by_surname=by_surname),
     }
-    (row,) = linked(tmp_path, papers).tables.files.where(name="1.md").rows("council")
+    (row,) = linked(store, papers).tables.files.where(name="1.md").rows("council")
     assert row["council"] == (ELMBURY if joins else None)
 
 
@@ -252,16 +253,16 @@ FOLDERS = {
 
 
 @pytest.mark.parametrize("case", FOLDERS)
-def test_which_council_a_file_has(tmp_path, case):
+def test_which_council_a_file_has(store, case):
     papers, expected = FOLDERS[case]
-    assert councils(linked(tmp_path, numbered(papers))) == expected
+    assert councils(linked(store, numbered(papers))) == expected
 
 
 TWO_COUNCILS = [held("abc"), held("abc", month="July"), held("fgh"), held("fgh", month="July")]
 
 
-def test_people_and_matters_are_linked_within_each_council(tmp_path):
-    archive = linked(tmp_path, numbered(TWO_COUNCILS))
+def test_people_and_matters_are_linked_within_each_council(store):
+    archive = linked(store, numbered(TWO_COUNCILS))
     (person,) = archive.person("Ann Ash")
     assert (person.council, len(person.meetings), len(archive.tables.persons)) == (None, 2, 6)
     assert archive.tables.persons.where(name="Ann Ash").rows("id") == [{"id": person.id}]
@@ -270,17 +271,17 @@ def test_people_and_matters_are_linked_within_each_council(tmp_path):
     assert "--council" not in f"{archive} {person}"
 
 
-def test_similar_names_are_compared_within_a_council(tmp_path):
+def test_similar_names_are_compared_within_a_council(store):
     papers = [held("abck"), held("abck", month="July").replace("Larch", "Lurch")]
-    (person,) = linked(tmp_path, numbered(papers)).person("Kit Larch")
+    (person,) = linked(store, numbered(papers)).person("Kit Larch")
     assert "'Kit Lurch' may be this person" in person.warnings[0]
 
 
 @pytest.mark.parametrize(
     ("first", "second", "is_explained"), [("", "", True), (ELMBURY, "", True), (ELMBURY, "Ambry Town Council", False)]
 )
-def test_views_say_why_a_name_is_listed_twice(tmp_path, first, second, is_explained):
-    archive = linked(tmp_path, numbered([held("abc", council=first), held("afg", month="July", council=second)]))
+def test_views_say_why_a_name_is_listed_twice(store, first, second, is_explained):
+    archive = linked(store, numbered([held("abc", council=first), held("afg", month="July", council=second)]))
     people = archive.person("Ann Ash")
     assert len(people) == 2
     assert ["--council" in str(result) for result in (archive, people, people[0])] == [is_explained] * 3
@@ -297,13 +298,15 @@ CHANGES = {
 @pytest.mark.release
 @pytest.mark.extended
 @pytest.mark.parametrize("case", CHANGES)
-def test_papers_can_be_added_in_any_order(tmp_path, case):
+def test_papers_can_be_added_in_any_order(case):
+    at_once = MemoryStore()
     papers = numbered(CHANGES[case])
-    linked(tmp_path / "at once", papers)
-    for number, order in enumerate(permutations(papers)):
+    linked(at_once, papers)
+    for order in permutations(papers):
+        in_turn = MemoryStore()
         for name in order:
-            linked(tmp_path / str(number), {name: papers[name]})
-        assert_same(tmp_path / "at once", tmp_path / str(number))
+            linked(in_turn, {name: papers[name]})
+        assert_same(at_once, in_turn)
 
 
 @pytest.mark.sample(every=5)

@@ -6,11 +6,12 @@ import pytest
 
 from agendaparse.archive.linking.files import count_without_council
 from agendaparse.archive.linking.spellings import CommitteeSpellings
+from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.matching.papers import MeetingName
 from tests.archive.papers import archive_of, minutes
 from tests.batch.archives import assert_same
 
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=8)]  # each case builds several archives
+pytestmark = pytest.mark.extended
 
 HARNWELL = "Harnwell Parish Council"
 GROUPED = "Harnwell with Ambry Parish Council"
@@ -63,15 +64,15 @@ UNKNOWN = {
 
 
 @pytest.mark.parametrize("case", JOINED)
-def test_minutes_join_the_council_whose_members_they_list(tmp_path, case):
-    archive = site(tmp_path, JOINED[case])
+def test_minutes_join_the_council_whose_members_they_list(store, case):
+    archive = site(store, JOINED[case])
     assert (column(archive, "council")[-1], column(archive, "council_from")[-1]) == (HARNWELL, "members")
     assert [row["council"] for row in archive.tables.persons.rows() if "Ash" in row["name"]] == [HARNWELL]
 
 
 @pytest.mark.parametrize("case", UNKNOWN)
-def test_an_unclear_council_stays_unknown_and_is_counted(tmp_path, case):
-    archive = site(tmp_path, UNKNOWN[case])
+def test_an_unclear_council_stays_unknown_and_is_counted(store, case):
+    archive = site(store, UNKNOWN[case])
     assert column(archive, "council")[-1] is None
     assert len(archive.tables["items"].where(council=None)) == 2
     assert count_without_council(archive.catalogue) == 1
@@ -82,13 +83,13 @@ def filed_apart(folder, papers):
 
 
 @pytest.mark.parametrize("case", [*JOINED, "two councils fit", "namesakes", "another tier"])
-def test_a_folder_for_each_paper_gives_the_same_council(tmp_path, case):
-    archive = filed_apart(tmp_path, (JOINED | UNKNOWN)[case])
+def test_a_folder_for_each_paper_gives_the_same_council(store, case):
+    archive = filed_apart(store, (JOINED | UNKNOWN)[case])
     assert column(archive, "council")[-1] == (HARNWELL if case in JOINED else None)
 
 
-def test_the_electors_join_the_council_of_their_place_from_another_folder(tmp_path):
-    archive = filed_apart(tmp_path, [held(1, HARNWELL), held(2, present=OTHERS, body="Harnwell Annual Parish Meeting")])
+def test_the_electors_join_the_council_of_their_place_from_another_folder(store):
+    archive = filed_apart(store, [held(1, HARNWELL), held(2, present=OTHERS, body="Harnwell Annual Parish Meeting")])
     assert column(archive, "council") == [HARNWELL, HARNWELL]
 
 
@@ -101,21 +102,21 @@ BESIDE = {
 
 
 @pytest.mark.parametrize("case", BESIDE)
-def test_minutes_beside_the_papers_of_another_council(tmp_path, case):
+def test_minutes_beside_the_papers_of_another_council(store, case):
     beside, elsewhere, expected = BESIDE[case]
     papers = {f"a/a{number}.md": text for number, text in enumerate([held(1, HARNWELL), *elsewhere])}
     papers |= {f"b/b{number}.md": text for number, text in enumerate([*beside, held(3)])}
-    assert column(archive_of(tmp_path, papers), "council")[-1] == expected
+    assert column(archive_of(store, papers), "council")[-1] == expected
 
 
-def test_minutes_of_new_members_join_their_agenda_beside_the_minutes_of_the_old(tmp_path):
+def test_minutes_of_new_members_join_their_agenda_beside_the_minutes_of_the_old(store):
     papers = {
         "a/0.md": held(1, HARNWELL),
         "b/1.md": held(1, HARNWELL, OTHERS, year=2029),
         "b/2.md": agenda("3 May 2030"),
         "b/3.md": held(3, body="quayside folk"),
     }
-    archive = archive_of(tmp_path, papers)
+    archive = archive_of(store, papers)
     assert column(archive, "council_from")[-1] == "members"
     listed = {row["item_id"] for row in archive.tables.agenda_items.where(committee=HARNWELL).rows()}
     assert listed == {row["item_id"] for row in archive.tables.minutes.rows() if not row["committee"]}
@@ -135,11 +136,11 @@ FILED_WITH = {
 
 
 @pytest.mark.parametrize("case", FILED_WITH)
-def test_a_committee_whose_members_all_sit_on_the_district_council(tmp_path, case):
+def test_a_committee_whose_members_all_sit_on_the_district_council(store, case):
     beside, expected = FILED_WITH[case]
     papers = {"a/0.md": held(1, DISTRICT, BOTH, "Council"), "b/pier/3.md": held(3, body=PIER)}
     papers |= {f"b/{path}": text for path, text in beside.items()}
-    assert column(archive_of(tmp_path, papers), "council")[-1] == expected
+    assert column(archive_of(store, papers), "council")[-1] == expected
 
 
 @pytest.mark.parametrize(
@@ -151,9 +152,9 @@ def test_a_committee_whose_members_all_sit_on_the_district_council(tmp_path, cas
         ("Elmbury City Council", "Mary Sedge (Town Clerk)", True),
     ],
 )
-def test_a_committee_with_a_town_clerk_is_not_the_districts(tmp_path, council, staff, joins):
+def test_a_committee_with_a_town_clerk_is_not_the_districts(store, council, staff, joins):
     committee = held(2, present=f"{MEMBERS}\n\nIn attendance: {staff}", body=PIER)
-    archive = filed_apart(tmp_path, [held(1, council, BOTH, "Council"), committee])
+    archive = filed_apart(store, [held(1, council, BOTH, "Council"), committee])
     assert column(archive, "council")[-1] == (council if joins else None)
 
 
@@ -182,33 +183,33 @@ MOSTLY_THE_SAME = {
 
 
 @pytest.mark.parametrize("case", MOSTLY_THE_SAME)
-def test_the_chair_clerk_and_venue_tell_neighbours_apart(tmp_path, case):
+def test_the_chair_clerk_and_venue_tell_neighbours_apart(store, case):
     unnamed, expected = MOSTLY_THE_SAME[case]
     named = sitting(f"Di Fir (Chair), {MEMBERS}", "Mary Sedge", "Mill Hall", day=1, council=HARNWELL)
-    assert column(site(tmp_path, [named, unnamed]), "council")[-1] == expected
+    assert column(site(store, [named, unnamed]), "council")[-1] == expected
 
 
-def test_a_named_committee_may_have_its_own_chair_clerk_and_venue(tmp_path):
+def test_a_named_committee_may_have_its_own_chair_clerk_and_venue(store):
     named = sitting(f"Di Fir (Chair), {MEMBERS}", "Mary Sedge", "Mill Hall", day=1, council=HARNWELL, body=PIER)
-    assert column(site(tmp_path, [named, sitting(FULL_NAMES)]), "council")[-1] == HARNWELL
+    assert column(site(store, [named, sitting(FULL_NAMES)]), "council")[-1] == HARNWELL
 
 
-def test_the_electors_prefer_the_council_in_their_folder_to_its_namesake(tmp_path):
+def test_the_electors_prefer_the_council_in_their_folder_to_its_namesake(store):
     papers = {
         "a/0.md": held(1, "Harnwell Town Council", "Gus Reed, Hal Moss and Ian Fern", "Town Council"),
         "b/1.md": held(1, HARNWELL),
         "b/2.md": held(2, present=OTHERS, body="Harnwell Annual Parish Meeting"),
     }
-    assert column(archive_of(tmp_path, papers), "council")[-1] == HARNWELL
+    assert column(archive_of(store, papers), "council")[-1] == HARNWELL
 
 
-def test_a_policy_needs_no_council(tmp_path):
-    archive = site(tmp_path, ["# Grants Policy\n\nAny club in the village may apply once a year."])
+def test_a_policy_needs_no_council(store):
+    archive = site(store, ["# Grants Policy\n\nAny club in the village may apply once a year."])
     assert (column(archive, "council"), count_without_council(archive.catalogue)) == ([None], 0)
 
 
-def test_an_agenda_follows_its_minutes(tmp_path):
-    archive = site(tmp_path, [held(1, HARNWELL), held(2), agenda("2 May 2030", "")])
+def test_an_agenda_follows_its_minutes(store):
+    archive = site(store, [held(1, HARNWELL), held(2), agenda("2 May 2030", "")])
     assert column(archive, "council_from") == ["front", "members", "pack"]
     assert len(archive.tables.meetings) == 2
 
@@ -216,17 +217,17 @@ def test_an_agenda_follows_its_minutes(tmp_path):
 @pytest.mark.parametrize(
     ("place", "day", "expected"), [("Harnwell ", 2, HARNWELL), ("", 1, HARNWELL), ("", 2, None), ("Sedgeby ", 1, None)]
 )
-def test_the_electors_join_the_council_of_their_place_or_date(tmp_path, place, day, expected):
+def test_the_electors_join_the_council_of_their_place_or_date(store, place, day, expected):
     electors = held(day, present=OTHERS, body=f"{place}Annual Parish Meeting")
-    archive = site(tmp_path, [held(1, HARNWELL), electors])
+    archive = site(store, [held(1, HARNWELL), electors])
     assert column(archive, "council") == [HARNWELL, expected]
     assert len(archive.tables.meetings) == 2
 
 
-def test_a_heading_is_better_evidence_than_a_mention(tmp_path):
+def test_a_heading_is_better_evidence_than_a_mention(store):
     mention = held(2).replace("May 2030", "May 2030 in Sedgeby Village Hall")
     mention += f"\n{NEIGHBOUR} agreed to paint the pier.\n\n{NEIGHBOUR} will pay.\n"
-    archive = archive_of(tmp_path, {"a/0.md": held(1, HARNWELL), "b/1.md": mention, "b/2.md": held(3)})
+    archive = archive_of(store, {"a/0.md": held(1, HARNWELL), "b/1.md": mention, "b/2.md": held(3)})
     assert column(archive, "council_from") == ["front", "text", "members"]
     assert column(archive, "council")[-1] == HARNWELL
 
@@ -241,9 +242,9 @@ def test_a_heading_is_better_evidence_than_a_mention(tmp_path):
         ("Harnwell District Council", [MEMBERS], "Harnwell District Council"),
     ],
 )
-def test_a_longer_or_shorter_name_needs_the_same_members(tmp_path, name, lists, expected):
+def test_a_longer_or_shorter_name_needs_the_same_members(store, name, lists, expected):
     papers = [held(day, name, present, "Council") for day, present in enumerate(lists, 2)]
-    archive = site(tmp_path, [held(1, GROUPED), *papers], GROUPED)
+    archive = site(store, [held(1, GROUPED), *papers], GROUPED)
     assert column(archive, "council")[1] == column(archive, "committee")[1] == expected
     assert column(archive, "printed_council")[1] == (None if name == expected else name)
 
@@ -267,8 +268,8 @@ def test_which_names_are_one_body(names, expected):
     assert {spellings.preferred(HARNWELL, name) for name in names} == (expected or set(names))
 
 
-def test_a_renamed_body_has_one_name_in_every_table_and_key(tmp_path):
-    archive = site(tmp_path, [held(1, HARNWELL, body="Pier Board"), held(2, HARNWELL, body="Harnwell Pier Board")])
+def test_a_renamed_body_has_one_name_in_every_table_and_key(store):
+    archive = site(store, [held(1, HARNWELL, body="Pier Board"), held(2, HARNWELL, body="Harnwell Pier Board")])
     rows = [row for table in ("meetings", "items", "attendance") for row in archive.tables[table].rows()]
     assert {(row["committee"], row["meeting_key"].split("|")[1]) for row in rows} == {("Pier Board", "pier board")}
     assert archive.meeting(HARNWELL, "Harnwell Pier Board", "2030-05-02").committee == "Pier Board"
@@ -294,8 +295,8 @@ def test_check_lists_an_agenda_with_the_wrong_weekday_until_its_date_is_confirme
     ],
     ids=["in earlier minutes", "of a cancelled meeting"],
 )
-def test_a_wrong_weekday_that_makes_no_further_meeting_is_not_listed(tmp_path, paper):
-    codes = {row["code"] for row in site(tmp_path, [paper]).tables.diagnostics.rows()}
+def test_a_wrong_weekday_that_makes_no_further_meeting_is_not_listed(store, paper):
+    codes = {row["code"] for row in site(store, [paper]).tables.diagnostics.rows()}
     assert "date-weekday-mismatch" in codes
     assert "meeting-date-doubtful" not in codes
 
@@ -314,14 +315,15 @@ BATCHES = {
 
 @pytest.mark.parametrize("step", [1, -1])
 @pytest.mark.parametrize("case", BATCHES)
-def test_the_order_of_batches_does_not_matter(tmp_path, case, step):
-    site(tmp_path / "at once", BATCHES[case])
+def test_the_order_of_batches_does_not_matter(case, step):
+    at_once, in_turn = MemoryStore(), MemoryStore()
+    site(at_once, BATCHES[case])
     for number, text in list(enumerate(BATCHES[case]))[::step]:
-        archive_of(tmp_path / "in turn", {f"{number}.md": text})
-    assert_same(tmp_path / "at once", tmp_path / "in turn")
+        archive_of(in_turn, {f"{number}.md": text})
+    assert_same(at_once, in_turn)
 
 
-def test_undated_minutes_do_not_hide_a_meeting(tmp_path):
+def test_undated_minutes_do_not_hide_a_meeting(store):
     undated = held(1, HARNWELL).replace(" held on 1 May 2030", "")
-    archive = site(tmp_path, [undated, held(2, HARNWELL), held(3, NEIGHBOUR, OTHERS)])
+    archive = site(store, [undated, held(2, HARNWELL), held(3, NEIGHBOUR, OTHERS)])
     assert archive.meeting(HARNWELL, None, None).date == dt.date(2030, 5, 2)
