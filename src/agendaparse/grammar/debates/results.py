@@ -43,7 +43,7 @@ from agendaparse.grammar.debates.votes import (
 )
 from agendaparse.grammar.decisions.predicates import SPEECH_VERB, Predicate, find_predicates, is_dated
 from agendaparse.grammar.denials import is_denied
-from agendaparse.grammar.meetings.nouns import MEETING_NOUN, OWN_BODY
+from agendaparse.grammar.meetings.nouns import CONSULTED, MEETING_NOUN, OWN_BODY
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import last_sentence, sentence_end, sentences
@@ -207,7 +207,7 @@ _OUTCOME_WITHOUT_QUESTION = regex.compile(  # "The change was not agreed and the
     regex.IX,
 )
 _VIEW_OF_OTHERS = regex.compile(  # who have no vote: "The neighbours were all in favour"
-    r"(?:(?:the|all|local)\s){0,2}(?:residents|neighbours|respondents|consultees|objectors|responses?)\s(?:w|ha)",
+    rf"(?:(?:the|all|local)\s){{0,2}}{CONSULTED}\s(?:w|ha)",
     regex.IX,
 )
 _NO = r"""(?<!\b(?:no|none|not|nobody|nil|0|one|without|any)\s(?:\w+\s)?)

@@ -12,7 +12,7 @@ from typing import Literal, NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import CAPITALISED_MONTH
 from agendaparse.grammar.denials import is_denied
-from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE
+from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE, CONSULTED
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, CLLRS
@@ -92,9 +92,14 @@ _NOT_BEFORE_SUBJECT = regex.compile(  # "the Chair of | the Committee", "some | 
     r"(?r)\b(?:of|for|to|by|with|from|at|on|some|several|many|other|two|three|both|ward|local|district|county)\s+",
     regex.IX,
 )
+_SHARE_OF_OTHERS = rf"""
+    (?: \d[\d.,]* (?: \ ?% | \ per\ ?cent )? | (?:\w+\ ){{0,2}} majority ) \   # "60%", "a clear majority"
+    (?: of\ (?:the\ |all\ )? (?:\w+\ )? )?                                   # "of the 212"
+    (?: {CONSULTED} | (?:those|people)\ (?:surveyed|consulted|asked|responding|who\ responded) )\b"""
 _BY_AGENT = regex.compile(
     rf"""\s*(?:(?:{_ADVERB}|to|for\ \w+|or(?:\ not)?\ \w+)\ )*by\s+
     (?: (?P<collective>{_COLLECTIVE})
+      | {_SHARE_OF_OTHERS}                                                      # these count people, and not votes
       | (?P<manner> [(\d] | (?:[\w'’]+\ ){{0,3}}(?:votes?|majority|show|assent|affirmation|acclamation|consensus)\b )
     )?""",
     regex.IX,

@@ -16,6 +16,9 @@ OWN_BODY = any_title_case(("council", "committee", "panel", "meeting"))  # after
 BODY_NOUNS = (*COMMITTEE_NOUNS, "cabinet", "council", "executive")
 BODY_NOUN = any_title_case(BODY_NOUNS)
 
+# These give their views, but have no vote.
+CONSULTED = "(?:residents|neighbours|respondents|consultees|objectors|responses?)"
+
 # These need the capitals of a name, unlike "delegated authority". A Welsh name starts with its noun.
 WELSH_HEADS = ("pwyllgor", "is-bwyllgor", "bwrdd", "cyngor", "fforwm", "gweithgor", "y cabinet")
 DECIDING_NOUNS = (
