@@ -113,3 +113,20 @@ def test_the_lost_text_of_a_front_sheet_is_a_warning_if_it_has_items(label, text
     paper = Paper("front_sheet", None, None, [PageLayout(1, 595, 842)], [Block(text=text, label=label)])
     check_coverage(AgendaPack(source=SOURCE), [paper], SourceRoles(), ctx)
     assert [one.severity for one in ctx.diagnostics] == [severity]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_held"),
+    [
+        ("(Pages 3 - 8)", True),
+        ("3 - 8", True),
+        ("Fees (pp. 3 to 8)", True),
+        ("(Pages 9 - 12)", False),  # of an item that was lost
+        ("Harbour Dredging Contract (Pages 3 - 8)", False),
+    ],
+)
+def test_the_page_range_of_an_item_is_held_by_its_record(text, is_held):
+    paper = Paper("front_sheet", "Agenda", None, [PageLayout(1, 595, 842)], [Block("paragraph", text, pages=(1,))])
+    pack = AgendaPack(source=SOURCE, agenda=(AgendaItem(title="Fees", pages={"first": 3, "last": 8}),))
+    (coverage,) = check_coverage(pack, [paper], SourceRoles(), Context())
+    assert (coverage.unclaimed == 0) == is_held

@@ -17,7 +17,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
 from agendaparse.grammar.meetings.venues import ONLINE
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLRS
-from agendaparse.grammar.numbers.pages import is_page_count
+from agendaparse.grammar.numbers.pages import is_page_count, parse_pages_cell
 from agendaparse.grammar.text import lower_case_words, words_in
 from agendaparse.grammar.values import ONES, TENS, has_digits, parse_int
 from agendaparse.models import AgendaPack
@@ -145,6 +145,8 @@ def _measure(paper: Paper, index: RecordIndex, roles: SourceRoles) -> tuple[Cove
     blocks = [block for block in paper.blocks if block.text and not _is_boilerplate(block, roles.of(block))]
     missing = index.lacks({block.text for block in blocks})
     lost = [block for block in blocks if block.text in missing]
+    if paper.kind in FRONT_KINDS:
+        lost = [block for block in lost if not index.holds_page_range(block.text)]
     if paper.kind == "minutes":
         lost = [block for block in lost if not is_page_count(block.text)]
         lost = [block for block in lost if not _was_read(block, roles.of(block), index)]
@@ -175,6 +177,7 @@ class RecordIndex:
     def __init__(self, pack: AgendaPack) -> None:
         """Index every text of the pack."""
         self._minutes = pack.minutes
+        self._page_ranges = {(item.pages.first, item.pages.last) for item in pack.agenda if item.pages}
         self._texts = set(texts_in(pack))
         self._pairs: set[int] = set()
         self._words: set[str] = set()
@@ -187,6 +190,13 @@ class RecordIndex:
     def lacks(self, texts: AbstractSet[str]) -> set[str]:
         """Return the texts that no record holds."""
         return {text for text in texts - self._texts if not self._holds(text)}
+
+    def holds_page_range(self, text: str) -> bool:
+        """Whether a text has the page range of an agenda item, and nothing else that the records lack."""
+        found = parse_pages_cell(text)
+        if found is None or (found.first, found.last) not in self._page_ranges:
+            return False
+        return self._holds(f"{text[: found.start]} {text[found.end :]}")
 
     def holds_opening_facts(self, text: str) -> bool:
         """Whether a text has names or numbers, and all are in the details or the attendance of some minutes."""
