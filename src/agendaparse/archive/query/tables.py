@@ -16,6 +16,7 @@ from agendaparse.archive.filters import is_in, is_outside
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.query.agenda_applications import distinct_applications
 from agendaparse.archive.query.cited_names import cited_names
+from agendaparse.archive.query.decision_keys import with_decision_keys
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
 from agendaparse.archive.query.editions import withdrawn_packs
 from agendaparse.archive.query.exempt_rows import FLAGGED_TABLES, exempt_rows
@@ -510,7 +511,7 @@ def _decisions(readers: Readers) -> pa.Table:
     files = all_cited_files(readers["files"].catalogue)
     minuted = combine_decisions(rows, files)
     recorded = pa.Table.from_pylist(recorded_decisions(readers, files), minuted.schema)
-    return with_paper_flags(pa.concat_tables([minuted, recorded]), readers, files)
+    return with_paper_flags(with_decision_keys(pa.concat_tables([minuted, recorded])), readers, files)
 
 
 @collector_paused()

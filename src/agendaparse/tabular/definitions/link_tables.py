@@ -61,6 +61,12 @@ DECISIONS: Final = define_record_table(
     "decisions",
     "A decision of a meeting, a member or an officer, once, however it was recorded. This is a view.",
     [
+        (
+            "decision_key",
+            TEXT,
+            "Its meeting and a hash of its words. Unlike `id`, it stays the same in a new edition of its minutes, "
+            "unless those words change.",
+        ),
         ("number", TEXT, "Number of its minute, as printed."),
         ("title", TEXT, "Title of that minute, or of the record."),
         ("text", TEXT, "The resolution, else the motion, verbatim; null when printed only by reference."),
