@@ -279,7 +279,11 @@ def pack() -> m.AgendaPack:
             moved_to=dt.date(2031, 4, 8),
             where=HERE,
         ),
-        membership=(m.Member(person=person("Hale"), role="chair", party="Independent", ward="Mill", where=HERE),),
+        membership=(
+            m.Member(
+                person=person("Hale"), role="chair", position="Mayor", party="Independent", ward="Mill", where=HERE
+            ),
+        ),
         agenda=(
             m.AgendaItem(title="Apologies for Absence", where=HERE),
             m.AgendaItem(

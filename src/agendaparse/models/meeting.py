@@ -59,6 +59,7 @@ class Member(Record, WithParent):
 
     person: Person = Field(description="The person.")
     role: MemberRole = Field(default="member", description="Role on the committee.")
+    position: str | None = Field(default=None, description="Office or job title as printed ('Leader'), or null.")
     party: str | None = Field(default=None, description="Party or group as printed, or null.")
     ward: str | None = Field(
         default=None, description="Ward or division as printed, if a heading or the word itself shows that it is one."

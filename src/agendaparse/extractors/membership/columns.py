@@ -14,7 +14,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.names.columns import ColumnKind, column_kinds
 from agendaparse.grammar.names.members import is_certain_member, is_role_or_party, members_in
-from agendaparse.grammar.names.person import is_clerk, name_shaped
+from agendaparse.grammar.names.person import is_clerk, is_job_title, name_shaped
 from agendaparse.grammar.text import join_lines
 from agendaparse.utils.grouping import group_consecutive
 
@@ -31,10 +31,11 @@ Row = list[TextCell]
 
 @dataclass(frozen=True, slots=True)
 class MemberCell(TextCell):
-    """A cell of names, with the party and the ward that are printed beside it."""
+    """A cell of names, with the party, the ward and the post that are printed beside it."""
 
     party: str | None = None
     ward: str | None = None
+    post: str | None = None
 
 
 class _Column(NamedTuple):
@@ -140,6 +141,7 @@ def _described(cell: TextCell, entry: Row, columns: Sequence[_Column]) -> TextCe
     beside = [other for other in entry if not has_several_names or are_level(cell, other)]
     texts = [_with_surname_last(cell.text, own)]
     values: dict[ColumnKind | None, str | None] = {}
+    post = None
     for column in _columns_about(own, columns):
         value = join_lines([other.text for other in beside if _column_at(other, columns) is column])
         if column.kind in ("party", "ward"):
@@ -148,8 +150,11 @@ def _described(cell: TextCell, entry: Row, columns: Sequence[_Column]) -> TextCe
             texts[0] = f"{value} {cell.text}".lstrip()
         elif column.describes and (is_role_or_party(value) or is_clerk(value)):
             texts.append(value)
+        elif column.describes and is_job_title(value):
+            post = post or value
     text = "\t".join(texts)
-    return MemberCell(text, cell.page, cell.box, cell.block, party=values.get("party"), ward=values.get("ward"))
+    party, ward = values.get("party"), values.get("ward")
+    return MemberCell(text, cell.page, cell.box, cell.block, party=party, ward=ward, post=post)
 
 
 def _with_surname_last(text: str, column: _Column) -> str:

@@ -55,7 +55,7 @@ from agendaparse.grammar.names.members import (
     roles_at,
 )
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
-from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role
+from agendaparse.grammar.names.person import CHAIR_ROLES, is_job_title, parse_role
 from agendaparse.grammar.names.words import SURNAMES_TOO
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.sentences import without_brackets
@@ -80,6 +80,7 @@ class ListedMember(NamedTuple):
     party: str | None
     line: Block
     ward: str | None = None
+    position: str | None = None
 
 
 @dataclass(slots=True, eq=False)
@@ -507,10 +508,19 @@ def _members_of(section: _MembershipSection) -> Iterator[ListedMember]:
         is_after_holder = section.role in CHAIR_ROLES and ":" in cell.text[: person.start]  # after a second label
         if (role := role_of(person, "member" if is_after_holder else section.role)) is None:
             continue
-        party, ward = _printed_beside(person, cell, is_alone=people_in_cell[id(cell)] == 1)
+        is_alone = people_in_cell[id(cell)] == 1
+        party, ward = _printed_beside(person, cell, is_alone=is_alone)
         party = party or section.party or (sole_remark(person) if person in with_parties else None)
         named = replace(person, has_role_label=True) if role == section.role else person
-        yield ListedMember(named, role, party, cell.block, ward)
+        yield ListedMember(named, role, party, cell.block, ward, _position_of(person, cell, is_alone=is_alone))
+
+
+def _position_of(person: PersonText, cell: MemberCell, *, is_alone: bool) -> str | None:
+    """A person's post: after their name, in a column of its own, or as the label in "Mayor: Cllr Ash"."""
+    label, colon, rest = cell.text[: person.start].rpartition(":")
+    posts = (person.position, cell.post if is_alone else None, label if colon and not rest.strip() else None)
+    offices = (post for post in posts if post and is_job_title(post))
+    return next((office for office in offices if not parse_role(office) and not stated_ward(office)), None)
 
 
 def _printed_beside(person: PersonText, cell: MemberCell, *, is_alone: bool) -> tuple[str | None, str | None]:

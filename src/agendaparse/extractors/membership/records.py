@@ -26,4 +26,5 @@ def _member(listed: ListedMember, where: tuple[Where, ...]) -> Member:
     )
     party = normalise(listed.party) if listed.party else None
     ward = normalise(listed.ward) if listed.ward else None
-    return Member(person=person, role=listed.role, party=party, ward=ward, where=where)
+    position = normalise(listed.position) if listed.position else None
+    return Member(person=person, role=listed.role, position=position, party=party, ward=ward, where=where)

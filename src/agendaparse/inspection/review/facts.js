@@ -50,7 +50,7 @@ const HEADLINE_FIELDS = [
 // The summary line of each type of record. Other types use HEADLINE_FIELDS.
 const HEADLINES = {
   Attendance: (one) => [personName(one.person), one.role && spaced(one.role), spaced(one.status), one.position],
-  Member: (one) => [personName(one.person), spaced(one.role), one.party, one.ward],
+  Member: (one) => [personName(one.person), spaced(one.role), one.position, one.party, one.ward],
   Declaration: (one) => [personName(one.person) || one.who, interestDetails(one), one.interest],
   Motion: (one) => [spaced(one.kind), one.outcome, one.text],
   Recommendation: (one) => [one.lead_in || one.to, one.text],

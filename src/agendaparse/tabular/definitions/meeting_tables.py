@@ -61,6 +61,7 @@ MEETING_TABLES: Final = (
         [
             NAME,
             ("role", TEXT, "`chair`, `vice_chair`, `member`, `substitute`, `co_opted` or `ex_officio`."),
+            ("position", TEXT, "Office or job title as printed."),
             ("party", TEXT, "Party or group as printed."),
             ("ward", TEXT, "Ward or division as printed."),
             NAME_RAW,
@@ -70,7 +71,7 @@ MEETING_TABLES: Final = (
             ("person_key", TEXT, "Normalised name, for grouping; not proof that two are one person."),
             PERSON_ID,
         ],
-        brief="name role party ward",
+        brief="name role position party ward",
         label="name",
     ),
     define_record_table(
