@@ -314,6 +314,51 @@ WIDE = {
 }
 BUDGET = {"content": [{"heading": "Forecast", "paragraphs": [{"text": "The silt keeps coming."}]}], "tables": [WIDE]}
 
+
+def tables_on(medium, result):
+    """The header and first row of each table that a screen shows, or that paper does."""
+    hidden = "paper-only" if medium == "screen" else "screen-only"
+    boxes = [box for box in html.fromstring(result.to_html()).find_class("scrolls") if hidden not in box.classes]
+    return [[[cell.text_content() for cell in row] for row in box.iter("tr")] for box in boxes]
+
+
+def test_a_wide_table_is_printed_in_parts_that_repeat_the_names_of_its_rows():
+    columns = ["Ref", *WIDE["columns"]]
+    row = ["12", *WIDE["rows"][0]]
+    table = agendaparse.Table(columns=columns, rows=[row])
+    assert tables_on("screen", table) == [[columns, row]]
+    parts = [[cells[:2] + cells[start : start + 6] for cells in (columns, row)] for start in (2, 8)]
+    assert tables_on("paper", table) == parts
+
+
+def test_a_table_that_fits_is_in_the_page_once():
+    table = agendaparse.Table(columns=WIDE["columns"][:6], rows=[WIDE["rows"][0][:6]])
+    assert table.to_html().count("<table") == len(tables_on("paper", table)) == 1
+
+
+@pytest.mark.parametrize(
+    ("directions", "key"),
+    [(["worsening", "improving", "worsening"], ["▲\xa0improving · ▼\xa0worsening"]), ([None], [])],
+)
+def test_the_arrows_of_a_trend_have_a_key(directions, key):
+    rows = [{"title": "Berths let", "status": "red", "direction": direction} for direction in directions]
+    page = html.fromstring(agendaparse.RagTable(rows=rows).to_html())
+    assert [line.text for line in page.iter("p") if "▼" in (line.text or "")] == key
+
+
+@pytest.mark.extended
+@pytest.mark.browser
+def test_a_wide_table_is_printed_whole_in_type_that_can_be_read(browser, tmp_path):
+    def heights_of_digits(sheet):
+        digits = (index for index in range(sheet.count_chars()) if sheet.get_text_range(index, 1) == "7")
+        return [top - bottom for _, bottom, _, top in map(sheet.get_charbox, digits)]
+
+    table = agendaparse.Table(rows=[["Dredging", *["7,000,000"] * 24]])
+    (heights,) = printed_pages(browser, table, tmp_path, heights_of_digits)
+    assert len(heights) == 24
+    assert min(heights) > 0.68 * 7  # a digit has about seven tenths of the size of its type
+
+
 SCROLLING = """
 document.querySelectorAll("details").forEach((fold) => (fold.open = true));
 const boxes = [document.documentElement, document.querySelector(".agendaparse")];

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, Entry, Heading, Line
+from agendaparse.display.wide_tables import fitted_to_paper
 
 
 def for_readers(part: DisplayPart) -> DisplayPart:
@@ -27,7 +28,7 @@ def _content(content: Content) -> list[Content]:
         case DisplayTable():
             table = content._replace(is_whole=content.is_whole or content.style == "printed").trimmed()
             rows = [list(map(_cell, row)) for row in table.rows]
-            return [table._replace(rows=rows, total=0), *_content(table.note)]
+            return [*fitted_to_paper(table._replace(rows=rows, total=0)), table.key, *_content(table.note)]
         case Line():
             return [_line(content)]
     return [content]

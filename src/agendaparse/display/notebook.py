@@ -34,14 +34,12 @@ from agendaparse.display.view import (
     shortened,
     text_of,
 )
+from agendaparse.display.wide_tables import least_widths
 from agendaparse.display.wording import counted
 
 MAX_NARROW_COLUMNS = 3  # a table with prose and more columns is wide
 MIN_SCROLLED_COLUMNS = 3  # a table with fewer always fits
 MAX_REFERENCE_LETTERS = 3  # in a column of references: "12", "CS 1.1"
-PROSE_CHARS = 16  # the least width of a column of prose
-HEADER_SCALE = 0.8  # of the type of a table's header on paper
-GAP_CHARS = 2  # between two columns
 MIN_FOLDED_LINES = 2  # one line takes hardly more space than its fold
 MIN_ROUTINE_ENTRIES = 3  # fewer take hardly more space than their fold
 MAX_ROUTINE_TITLE_CHARS = 50  # in that fold's title
@@ -259,8 +257,9 @@ def _scrolling(table: DisplayTable) -> HtmlElement:
     """A table in a box that scrolls if it is too narrow. Paper cannot scroll, and fits the type to `--chars`."""
     is_prose = table.is_prose
     labels = _label_column(table)
-    attributes = _classes("scrolls", labels is not None and f"labels{labels + 1}")
-    attributes["style"] = f"--chars:{_least_chars(table, is_prose)}"
+    medium = table.only_on and f"{table.only_on}-only"
+    attributes = _classes("scrolls", labels is not None and f"labels{labels + 1}", medium)
+    attributes["style"] = f"--chars:{sum(least_widths(table))}"
     return E.div(attributes, E.div(_table(table, is_prose)))
 
 
@@ -270,25 +269,6 @@ def _label_column(table: DisplayTable) -> int | None:
         return None
     first, second = (max(sum(map(str.isalpha, text_of(row[column]))) for row in table.rows) for column in (0, 1))
     return 1 if first <= MAX_REFERENCE_LETTERS < second else 0
-
-
-def _least_chars(table: DisplayTable, is_prose: Sequence[bool]) -> int:
-    """The width of a table whose cells are wrapped as far as they may be, with the gaps between them."""
-    total = 0
-    for index, column in enumerate(zip(*table.rows, strict=True)):
-        texts = list(map(text_of, column))
-        if is_prose[index]:
-            width = PROSE_CHARS
-        elif table.style == "printed" and index not in table.figures:
-            width = _longest_word(texts)
-        else:
-            width = max(map(len, texts))
-        total += max(width, round(HEADER_SCALE * _longest_word(table.heading[index : index + 1]))) + GAP_CHARS
-    return total
-
-
-def _longest_word(texts: Sequence[str]) -> int:
-    return max((len(word) for text in texts for word in text.split()), default=0)
 
 
 def _table(table: DisplayTable, is_prose: Sequence[bool]) -> HtmlElement:

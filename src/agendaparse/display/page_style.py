@@ -33,6 +33,7 @@ _SCREEN = """
 
 # Paper cannot be unfolded, so it has a fold open or not at all. A browser that cannot open one says so.
 # A browser would shrink the whole page to fit its widest table, so each table has the type that fits it.
+# One that would be too small to read is printed in parts: see `wide_tables`.
 _PAPER = """
 @page { size: A4; margin: 18mm 16mm; }
 @media print {

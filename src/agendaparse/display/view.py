@@ -68,6 +68,7 @@ class DisplayTable(NamedTuple):
         figures: The indexes of a printed table's columns of figures.
         totals: The indexes of its rows of totals.
         is_whole: Whether all its rows are shown, however many there are.
+        only_on: Where a saved page shows it, if not both on a screen and on paper.
     """
 
     heading: tuple[str, ...]
@@ -78,15 +79,22 @@ class DisplayTable(NamedTuple):
     figures: Sequence[int] = ()
     totals: Sequence[int] = ()
     is_whole: bool = False
+    only_on: Literal["", "screen", "paper"] = ""
 
     def trimmed(self, max_rows: int | None = MAX_ROWS) -> DisplayTable:
         """The first rows, without the columns that are empty in them."""
         rows = self.rows if self.is_whole else self.rows[:max_rows]
         columns = enumerate(zip(*rows, strict=True))
         kept = [index for index, column in columns if any(column) or self.style]
-        heading = tuple(self.heading[index] for index in kept) if self.heading else ()
-        cells = [[row[index] for index in kept] for row in rows]
-        return self._replace(heading=heading, rows=cells, total=self.total or len(self.rows))
+        return self._replace(rows=rows, total=self.total or len(self.rows)).with_columns(kept)
+
+    def with_columns(self, kept: Sequence[int]) -> DisplayTable:
+        """The table with only some of its columns."""
+        return self._replace(
+            heading=tuple(self.heading[index] for index in kept) if self.heading else (),
+            rows=[[row[index] for index in kept] for row in self.rows],
+            figures=[position for position, index in enumerate(kept) if index in self.figures],
+        )
 
     def group_starting_at(self, index: int) -> str | None:
         """The heading to show above a row, if it is the first of its group."""
@@ -99,6 +107,12 @@ class DisplayTable(NamedTuple):
         """For each column, whether it has long texts or several lines."""
         columns = zip(*self.rows, strict=True)
         return [any(len(text) > MAX_SHORT_CHARS or "\n" in text for text in map(text_of, column)) for column in columns]
+
+    @property
+    def key(self) -> Line:
+        """The line that says what its symbols mean, which is empty if it has none."""
+        symbols = {cell for row in self.rows for cell in row if isinstance(cell, SymbolCell)}
+        return Line(" · ".join(f"{cell.symbol}\u00a0{cell.text}" for cell in sorted(symbols)), "faint")
 
     @property
     def note(self) -> Line | None:
