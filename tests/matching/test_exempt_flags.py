@@ -179,7 +179,8 @@ OPEN_PART_2 = [{"number": "9", "title": "Pay", "group": "Part 2 - Items for Info
     ("titles", "agenda", "expected"),
     [
         (["Part II Appendix", "Part II Report: Bids", "Part 2 Appendix A", "Appendix 3 - Part II"], [], "01"),
-        (["Part II Appendix", "Appendix 3 - Part 2"], OPEN_PART_2, ""),
+        (["PART 2 REPORT", "Local Plan Part 2 Report"], [], "0"),
+        (["Part II Appendix", "Appendix 3 - Part 2", "Part 2 Report"], OPEN_PART_2, ""),
         (["Appendix 2", "Appendix 3 - Part 2", "Part 2 Appendix A - Bids", "Annex B (Part II)"], CLOSED_PART_2, "123"),
         (["Appendix 3 - Part 2"], CLOSED["agenda"], ""),
         (["Appendix 3 - Part 1", "APPENDIX 3 - PART 2"], CLOSED_PART_2, ""),
@@ -248,13 +249,25 @@ def test_a_table_has_the_flag_of_its_page(where, is_exempt):
 
 
 def test_in_a_text_a_table_has_the_flag_of_its_lines():
-    own = section("report", "Bids", where=[{"lines": [1, 9]}])
-    annex = section("appendix", MARK, where=[{"lines": [10, 19]}])
+    own = {"kind": "report", "blocks": [{"kind": "paragraph", "text": "Bids", "where": [{"lines": [1, 9]}]}]}
+    annex = {"kind": "appendix", "blocks": [{"kind": "paragraph", "text": MARK, "where": [{"lines": [10, 19]}]}]}
     tables = [{"rows": [["Bids"]], "where": [{"lines": [line, line]}]} for line in (5, 15)]
     assert [table.exempt for table in flagged(own, annex, reports=[{"tables": tables}]).reports[0].tables] == [
         False,
         True,
     ]
+
+
+def test_without_pages_a_rag_table_or_a_plan_is_open_only_if_its_rows_are():
+    words = ("Fees", "Bids")
+    pack = flagged(
+        section("report", "Indicators", "K1 Fees"),
+        section("appendix", MARK, "Indicators", "K1 Bids"),
+        rag_tables=[{"title": "Indicators", "rows": [{"cells": {"Ref": "K1", "Title": word}}]} for word in words],
+        work_plans=[*({"entries": [{"items": [word]}]} for word in words), {"register": [{"title": "Fees"}]}],
+    )
+    assert [table.in_exempt_section for table in pack.rag_tables] == [False, True]
+    assert [plan.in_exempt_section for plan in pack.work_plans] == [False, True, False]
 
 
 def test_without_pages_a_table_is_open_only_if_its_title_and_whole_rows_are():

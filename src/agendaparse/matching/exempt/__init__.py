@@ -4,7 +4,7 @@
    (`papers.py`, `part_two.py`). The records of a report have no flags of their own, so a marked part that is printed in
    it closes all of it (`headings.py`). A report that only calls an appendix exempt closes that one (`appendices.py`).
 2. The minutes, reports, RAG tables and work plans that were read from such a section are `in_exempt_section`
-   (`packs.py`).
+   (`packs.py`, `tables.py`).
 3. A minute is exempt if its section is, if the public were excluded from it, or if it is in a marked annex. If that
    happened part-way, only its later paragraphs and decisions are (`minutes.py`, `endings.py`).
 4. The tables and blocks that print any of this are exempt too (`tables.py`, `blocks.py`).

@@ -4,8 +4,8 @@ from collections.abc import Container, Iterable, Sequence
 
 from agendaparse.matching.exempt.flags import Flagged, corrected_records, flagged, with_values
 from agendaparse.matching.exempt.papers import exempt_sections
-from agendaparse.matching.exempt.tables import with_exempt_tables
-from agendaparse.models import AgendaPack, Report
+from agendaparse.matching.exempt.tables import PrintedTables
+from agendaparse.models import AgendaPack, Minutes, Report
 from agendaparse.models.navigation import Paper, SectionIndex
 
 
@@ -19,13 +19,13 @@ def with_exempt_flags(pack: AgendaPack) -> AgendaPack:
     index = SectionIndex(pack)
     exempt = exempt_sections(pack, index, corrected)
 
-    def is_exempt(paper: Paper) -> bool:
+    def is_exempt(paper: Minutes | Report) -> bool:
         if paper.in_exempt_section or (isinstance(paper, Report) and paper.exempt and not pack.sections):
             return True
         at = index.index_of(paper) if exempt else None  # the search is slow
         return bool(exempt) if at is None else at in exempt  # it may be from any section
 
-    def placed[P: Paper](papers: Sequence[P]) -> tuple[P, ...]:
+    def placed[P: (Minutes, Report)](papers: Sequence[P]) -> tuple[P, ...]:
         return tuple(with_values(paper, in_exempt_section=is_exempt(paper)) for paper in papers)
 
     minutes = placed(pack.minutes)
@@ -47,12 +47,13 @@ def with_exempt_flags(pack: AgendaPack) -> AgendaPack:
                 sections[at] = with_exempt_blocks(sections[at], paper.items)
     for at in exempt:
         sections[at] = flagged(sections[at], True)
+    tables = PrintedTables(sections)
     return with_values(
         pack,
         minutes=minutes,
-        reports=with_exempt_tables(placed(pack.reports), sections),
-        rag_tables=placed(pack.rag_tables),
-        work_plans=placed(pack.work_plans),
+        reports=tuple(map(tables.flagged_in, placed(pack.reports))),
+        rag_tables=tuple(map(tables.flagged, pack.rag_tables)),
+        work_plans=tuple(map(tables.flagged, pack.work_plans)),
         sections=tuple(sections),
     )
 

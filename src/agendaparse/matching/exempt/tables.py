@@ -1,42 +1,65 @@
-"""Flag the tables of reports by where they are printed. A report has copies of the tables of its appendices too."""
+"""Flag tables by where they are printed: RAG tables, work plans, and the copies that reports have of other tables."""
 
 from collections.abc import Iterable, Sequence
 
 from agendaparse.grammar.text import letters_of
 from agendaparse.matching.exempt.flags import flagged, with_values
-from agendaparse.models import Report, Section, Table
+from agendaparse.models import RagTable, Report, Section, Table, WorkPlan
 from agendaparse.models.navigation import file_of
 from agendaparse.models.overlap import may_overlap
 from agendaparse.utils.grouping import group_pairs
 
-
-def with_exempt_tables(reports: Sequence[Report], sections: Sequence[Section]) -> tuple[Report, ...]:
-    """Flag each table that is in an exempt report, or is printed in one of `sections` that is exempt."""
-    on_page = group_pairs(
-        ((file_of(section), page), section) for section in sections for page in (None, *section.pages)
-    )
-
-    def is_exempt(table: Table) -> bool:
-        pages = [where.page for where in table.where] or [None]
-        near = {id(section): section for page in pages for section in on_page[file_of(table), page]}
-        return table.exempt or _is_printed_in_private(table, near.values())
-
-    def with_flags(report: Report) -> Report:
-        tables = tuple(flagged(table, report.in_exempt_section or is_exempt(table)) for table in report.tables)
-        return with_values(report, tables=tables)
-
-    return tuple(map(with_flags, reports))
+type Printed = Table | RagTable | WorkPlan
 
 
-def _is_printed_in_private(table: Table, sections: Iterable[Section]) -> bool:
-    """Whether a table is from an exempt one of the sections on its pages.
+class PrintedTables:
+    """Gives tables the flags of the sections that print them."""
 
-    Two papers may share a page, and a Word file has none. The table is then open only if an open paper has its text.
-    """
-    own = [section for section in sections if may_overlap(table.where, section.where)]
-    if not any(section.exempt for section in own):
-        return False
-    blocks = (block for section in own for block in section.blocks if not block.exempt)
+    def __init__(self, sections: Sequence[Section]) -> None:
+        """Index some sections, which have their flags, by file and page. The page None has all those of a file."""
+        self._on_page = group_pairs(
+            ((file_of(section), page), section) for section in sections for page in (None, *section.pages)
+        )
+
+    def flagged[T: (RagTable, WorkPlan)](self, table: T) -> T:
+        """Flag a RAG table or a work plan."""
+        return with_values(table, in_exempt_section=table.in_exempt_section or self._is_private(table))
+
+    def flagged_in(self, report: Report) -> Report:
+        """Flag the tables of a report, which has those of its appendices too."""
+        tables = (
+            flagged(table, table.exempt or report.in_exempt_section or self._is_private(table))
+            for table in report.tables
+        )
+        return with_values(report, tables=tuple(tables))
+
+    def _is_private(self, table: Printed) -> bool:
+        pages = {where.page for where in table.where} or {None}
+        near = {id(section): section for page in pages for section in self._on_page[file_of(table), page]}.values()
+        if not any(section.exempt for section in near):
+            return False
+        own = [section for section in near if _prints(section, table)] or list(near)
+        flags = {section.exempt for section in own}
+        # A Word file has neither pages nor lines, so only the text can show which of its papers has a table.
+        return flags.pop() if len(flags) == 1 else not _is_in_open_text(table, own)
+
+
+def _prints(section: Section, table: Printed) -> bool:
+    """Whether a block of a section is at the place of a table, or may be."""
+    return any(may_overlap(table.where, block.where) for block in section.blocks)
+
+
+def _is_in_open_text(table: Printed, sections: Iterable[Section]) -> bool:
+    blocks = (block for section in sections for block in section.blocks if not block.exempt)
     open_text = letters_of("".join(block.full_text for block in blocks))
-    texts = (table.title or "", *map("".join, (table.columns, *table.rows)))
-    return not all(letters_of(text) in open_text for text in texts)
+    texts = list(filter(None, map(letters_of, _texts_of(table))))
+    return bool(texts) and all(text in open_text for text in texts)
+
+
+def _texts_of(table: Printed) -> list[str]:
+    """The title and each row. A single cell is too short to be recognised."""
+    if isinstance(table, WorkPlan):
+        planned = [item for entry in table.entries for item in entry.items]
+        return [*planned, *(entry.title for entry in table.register)]
+    rows = (table.columns, *table.rows) if isinstance(table, Table) else (row.cells.values() for row in table.rows)
+    return [table.title or "", *map("".join, rows)]
