@@ -60,3 +60,9 @@ def old_shape(place: Place, attributes: str = "", content: str = "", style: str 
     size = f"margin-left:{left}pt;margin-top:{top}pt;width:{width / 72}in;height:{height}pt"
     style = f"position:absolute;{size};z-index:251659264;{style}"
     return f'<w:r><w:pict {_OLD_PREFIXES}><v:{kind} style="{style}" {attributes}>{content}</v:{kind}></w:pict></w:r>'
+
+
+def watermark(words: str, style: str = "") -> str:
+    """The run that Word puts in a header for a watermark."""
+    return f"""<w:r><w:pict {_OLD_PREFIXES}><v:shape type="#_x0000_t136" style="position:absolute;rotation:315;{style}">
+    <v:textpath string="{words}"/></v:shape></w:pict></w:r>"""

@@ -1,4 +1,4 @@
-"""Find watermarks: huge or slanted text that lies across the text of a page, once or tiled."""
+"""Find watermarks: text that is huge and slanted, or is either and lies across the text of a page, once or tiled."""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
@@ -15,6 +15,7 @@ OUTLINED_WORD = "DRAFT"  # the only five-letter watermark that word processors o
 
 def take_watermarks(page: Page) -> Iterator[Furniture]:
     """Remove watermarks from the runs of a page and return them, one for each copy."""
+    yield from page.watermarks
     for runs in _text_watermarks(page):
         taken = set(map(id, runs))
         page.runs = [run for run in page.runs if id(run) not in taken]
@@ -38,8 +39,8 @@ def _text_watermarks(page: Page) -> Iterator[list[Run]]:
             and _crossings([run], page) >= MIN_CROSSINGS
         ):
             yield [run]
-    for runs in askew.values():
-        if _crossings(runs, page) >= MIN_CROSSINGS:
+    for style, runs in askew.items():
+        if style.size >= MIN_WATERMARK_SIZE_PT or _crossings(runs, page) >= MIN_CROSSINGS:
             yield runs
 
 

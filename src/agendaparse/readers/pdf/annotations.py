@@ -1,6 +1,6 @@
-"""Read the annotations that a viewer prints with a page: form values, typed notes, edits and marks for redaction.
+"""Read the annotations that a viewer prints with a page: form values, notes, stamps, edits and marks for redaction.
 
-They are not in the page's content. They are added as runs and rules, so that layout treats them as printed.
+They are not in the page's content. Most are added as runs and rules, so that layout treats them as printed.
 """
 
 import ctypes
@@ -14,8 +14,9 @@ import pikepdf
 import pypdfium2.raw as c
 
 from agendaparse import limits
-from agendaparse.document import Box, Page, Run, Shape, Style
+from agendaparse.document import Box, Furniture, Page, Run, Shape, Style
 from agendaparse.document.content import ASCENT, DESCENT
+from agendaparse.grammar.privacy.marks import has_mark
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.pdf.edits import Insertion
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
@@ -25,6 +26,7 @@ from agendaparse.readers.pdf.objects import MAX_RULE_THICKNESS_PT
 from agendaparse.readers.pdf.suspects import Paint
 from agendaparse.readers.pdf.textpage import Rect
 from agendaparse.runtime.interruptions import suppress_failures
+from agendaparse.utils.grouping import group_by
 
 FONT = "Helvetica"
 DEFAULT_SIZE_PT = 11.0  # if the viewer is left to choose
@@ -35,13 +37,17 @@ FIRST_BASELINE = 0.85  # ems below the top of the first line
 MARGIN_PT = 2.0  # between the edge of a field and its text
 MAX_FORMATTED_CHARS = 10  # a longer part of a field's value is what fits in it, and not a rounded number
 MAX_ANNOTATIONS = 5_000  # on one page
+MAX_STAMPS = 100  # on one page
+MAX_STAMP_CHARS = 200  # a longer text is pasted content
 HIDDEN_FLAGS = 2 | 32  # Hidden and NoView
 
 _TICK_BOXES = ("☐", "☒")
 _SHAPES = (c.FPDF_ANNOT_LINE, c.FPDF_ANNOT_POLYLINE, c.FPDF_ANNOT_POLYGON)
 _MARKS = (c.FPDF_ANNOT_STRIKEOUT, c.FPDF_ANNOT_REDACT, c.FPDF_ANNOT_CARET, *_SHAPES)
+_STAMPS = (c.FPDF_ANNOT_STAMP, c.FPDF_ANNOT_WATERMARK)
 _NOT_COVERING = (c.FPDF_ANNOT_LINK, c.FPDF_ANNOT_POPUP, c.FPDF_ANNOT_TEXT, c.FPDF_ANNOT_CARET)  # a note's icon moves
 _COVERING = frozenset(range(c.FPDF_ANNOT_REDACT + 1)).difference(_NOT_COVERING)
+_WORD_OF_NAME = re.compile("[A-Z][a-z]+")  # "SBNotForPublicRelease"
 _FONT_SIZE = re.compile(r"(?<![\d.])(\d+\.?\d*|\.\d+)\s+Tf")
 
 
@@ -102,6 +108,34 @@ def add_typed_text(
                     f"The notes and fields of the page have more than {limits.MAX_ANNOTATION_CHARACTERS:,} characters; "
                     "the rest was not read."
                 )
+
+
+def read_stamps(
+    page: c.FPDF_PAGE, to_page: Matrix, content: Page, read_flattened: Callable[[], Page | None]
+) -> Iterator[Furniture]:
+    """Yield the words of each stamp and watermark that a PDF editor has put over the `content` of an open page."""
+    own: set[tuple[str, Box]] | None = None
+    for annotation, _ in islice(_visible(page, _STAMPS), MAX_STAMPS):
+        box = box_of(to_page, _rect(annotation))
+        if box.overlap(Box(0, 0, content.width, content.height)):
+            flat = read_flattened()
+            own = own or {(run.text, run.box) for run in content.runs + content.invisible}
+            by_style = group_by(_drawn_in(box, flat.runs, own) if flat else (), lambda run: run.style)
+            for text in list(map(_stamped_text, by_style.values())) or _marks_in_names(annotation):
+                if 0 < len(text) <= MAX_STAMP_CHARS:
+                    yield Furniture("watermark", text, content.number, box)
+
+
+def _stamped_text(runs: list[Run]) -> str:
+    """The text of a stamp. A slanted one may be drawn letter by letter."""
+    separator = "" if all(len(run.text.strip()) == 1 for run in runs) else " "
+    return " ".join(separator.join(run.text for run in runs).split())
+
+
+def _marks_in_names(stamp: c.FPDF_ANNOTATION) -> list[str]:
+    """What a stamp without text is called, if that is a mark of privacy. Other names are often a program's default."""
+    name = " ".join(_WORD_OF_NAME.findall(_string_value(stamp, b"Name")))
+    return list(filter(has_mark, (name, _string_value(stamp, b"Subj"))))
 
 
 def _drawn_in(box: Box, runs: list[Run], own: set[tuple[str, Box]]) -> list[Run]:

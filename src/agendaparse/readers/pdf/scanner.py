@@ -19,7 +19,7 @@ from agendaparse.document import Image, Page, Shape
 from agendaparse.readers.invisible import WHITE
 from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.accents import join_accents
-from agendaparse.readers.pdf.annotations import add_marks, add_typed_text, covering_paints
+from agendaparse.readers.pdf.annotations import add_marks, add_typed_text, covering_paints, read_stamps
 from agendaparse.readers.pdf.appearance import Appearances, Styles
 from agendaparse.readers.pdf.edits import apply_edits
 from agendaparse.readers.pdf.flattening import flattened
@@ -119,7 +119,9 @@ class PageScanner:
                 opened = OpenPage(handle, characters, to_page, page, appearances, text, paints)
                 self._read_content(opened)
             colour_gradients(handle, page, opened.shadings, has_patterns=has_patterns)
-            add_typed_text(handle, to_page, page, self._forms, cache(partial(self._read_flattened, index)))
+            read_flattened = cache(partial(self._read_flattened, index))
+            page.watermarks = list(read_stamps(handle, to_page, page, read_flattened))
+            add_typed_text(handle, to_page, page, self._forms, read_flattened)
             page.links = without_covered(read_links(self._document, handle, to_page), page)
             return page
         finally:

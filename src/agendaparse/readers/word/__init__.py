@@ -14,19 +14,21 @@ from typing import TYPE_CHECKING
 from agendaparse import limits
 from agendaparse.document import Box, Document, Furniture, FurnitureKind, Notice, Tag
 from agendaparse.errors import DamagedError, TooLargeError
+from agendaparse.grammar.reports.markings import marks_margin
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.invisible import report_invisible
 from agendaparse.readers.source import HEAD_SIZE, Source, decode, decode_page, identify
 from agendaparse.readers.word.backgrounds import Backgrounds
 from agendaparse.readers.word.embedded import from_items, paragraph
 from agendaparse.readers.word.lines import PageStrip
-from agendaparse.readers.word.markup import R, W, attribute_of, children_of
+from agendaparse.readers.word.markup import VML, R, W, attribute_of, children_of
 from agendaparse.readers.word.numbering import Numbering
 from agendaparse.readers.word.package import Package, ResourceBudget
 from agendaparse.readers.word.pages import PageBuilder
 from agendaparse.readers.word.pictures import pictured_tables
 from agendaparse.readers.word.runs import RunReader
 from agendaparse.readers.word.sections import PageSection, sections_of
+from agendaparse.readers.word.shapes import VML_SHAPES, is_hidden
 from agendaparse.readers.word.story import Story
 from agendaparse.readers.word.styles import Styles
 
@@ -179,9 +181,21 @@ class _WordReader:
         )
         box = Box(section.left, 0.0, section.right, 0.0)
         for kind, parts in kinds:
-            lines = self._header_lines(parts.get("default"), section)
+            lines = [(kind, text) for text in self._header_lines(parts.get("default"), section)]
+            lines += [("watermark", text) for text in self._watermarks(parts.get("default") or parts.get("first"))]
             self._package.budget.spend(len(lines) * len(pages), limits.MAX_PARAGRAPHS, "lines of headers and footers")
-            yield from (Furniture(kind, text, page, box) for text in lines for page in pages)
+            yield from (Furniture(own_kind, text, page, box) for own_kind, text in lines for page in pages)
+            # Our pages are not Word's, so the other variants would be misplaced. Only their marks must not be lost.
+            for part in filter(None, (parts.get("first"), parts.get("even"))):
+                marks = filter(marks_margin, (*self._header_lines(part, section), *self._watermarks(part)))
+                yield from (Furniture(kind, text, page, box) for text in marks for page in pages[:1])
+
+    def _watermarks(self, part: str | None) -> list[str]:
+        """The watermarks in a header. Word stores their text in an attribute of a shape."""
+        root = self._package.part(part) if part else None
+        paths = () if root is None else islice(root.iter(f"{VML}textpath"), limits.MAX_HEADER_LINES)
+        shown = (path for path in paths if not any(map(is_hidden, path.iterancestors(*VML_SHAPES))))
+        return [text for path in shown if (text := normalise(path.get("string") or ""))]
 
     def _header_lines(self, part: str | None, section: PageSection) -> list[str]:
         """The text of a header or footer, laid out once however many sections share it."""
