@@ -2,7 +2,6 @@
 
 import pkgutil
 from contextlib import suppress
-from dataclasses import fields, is_dataclass
 from email.message import EmailMessage
 from importlib import import_module
 
@@ -13,14 +12,13 @@ from agendaparse import models as m
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.writing import writer
 from agendaparse.display.public import public
-from agendaparse.errors import UsageError
 from agendaparse.models.context.parents import WithParent
 from agendaparse.models.displayed import Displayed
 from tests.archive.query.text_archive import archive_of
 from tests.display.private_papers import COUNCIL, EARLIER, MINUTES, PAPERS, PUBLIC, SECRET, priced
+from tests.display.results import page_of, results_from
 from tests.model_reader.samples import Scripted
 
-CALLS = ("decisions", "actions", "attendance_by_status", "chunks", "figures")
 SEARCHES = (SECRET, PUBLIC, "offer", "Zorrel", "complaint")
 
 
@@ -59,43 +57,7 @@ def results(files, pack, archive):
         *(archive.person(name) for name in ("Ash", "Elm", SECRET)),
         archive.rag_history(title="bids"), *archive.chunks(), archive.check(), agendaparse.Profile(),
     ]  # fmt: skip
-    found = {}
-    while roots:
-        value = roots.pop()
-        if isinstance(value, Displayed) and id(value) not in found:
-            found[id(value)] = value
-            roots += parts_of(value)
-        elif type(value) in (tuple, list):
-            roots += value
-    return list(found.values())
-
-
-def parts_of(result):
-    kind = type(result)
-    if kind.__name__ in ("Archive", "Tables", "TableReader"):
-        return [result.tables] if kind.__name__ == "Archive" else []
-    names = [
-        *getattr(kind, "model_fields", ()),
-        *(field.name for field in (fields(kind) if is_dataclass(kind) else ())),
-    ]
-    names += [name for name in dir(kind) if name[0] != "_" and "property" in type(vars_of(kind, name)).__name__]
-    parts = [getattr(result, name, None) for name in names if not name.startswith("model_") and name != "where"]
-    parts += [getattr(result, name)() for name in CALLS if callable(vars_of(kind, name))]
-    return [*parts, *(result if isinstance(result, tuple | list) else ())]
-
-
-def vars_of(kind, name):
-    return next((vars(base)[name] for base in kind.__mro__ if name in vars(base)), None)
-
-
-def page_of(result):
-    """Its page in lower case, or None if it refuses in the right words."""
-    try:
-        return result.to_html().lower()
-    except UsageError as error:
-        if "with_exempt=True" not in error.remedy:
-            raise
-        return None
+    return results_from(roots)
 
 
 def types_with_pages():

@@ -62,6 +62,7 @@ def test_a_report_is_marked_exempt_in_part(lines, expected):
         ("The bids are in Appendix 2, which is confidential.", "2"),
         ("Appendix 1 - Map Appendix 2 - Bids (Not for publication)", "2"),
         ("Appendix 2: Bids (paragraph 3 of Schedule 12A)", "2"),
+        ("The bids are in Appendix Two, which is confidential.", "2"),
         ("Appendix 2 is not exempt.", ""),
         ("The map is in non-exempt Appendix 1.", ""),
         ("Appendix 2 is exempt from call-in.", ""),
@@ -75,10 +76,49 @@ def test_its_text_names_an_appendix(line, expected):
 
 def test_its_list_has_a_mark():
     assert closed(appendices=["1. Map", "2. Bids (Exempt)"]) == "2"
+    assert closed(appendices=["Appendix One - Map", "Exempt Appendix Two - Bids"]) == "2"
 
 
 def test_a_report_with_that_appendix_printed_in_it_is_closed():
     assert closed("Appendix 4 is exempt.", "#Appendix 4 - Offers", "It is low.", exempt=True).startswith("report")
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_closed"),
+    [
+        (["#Offers - Appendix 4", "It is low."], True),
+        (["#Offers APPENDIX 4", "It is low."], True),
+        (["#Item 7 Appendix 4", "It is low."], True),
+        (["#Appendix Four", "It is low."], True),
+        (["#Appendix No. 4", "It is low."], True),
+        (["#Offers - Appendix 5", "It is low."], False),
+        (["#Offers (Appendix 4)", "It is low."], False),
+        (["#Offers - see Appendix 4", "It is low."], False),
+        (["Offers - Appendix 4", "It is low."], False),
+        (["#Offers - Appendix 4", "#Map - Appendix 5", "It is low."], False),
+        (["#Appendix Four - Offers", "#Appendix Five - Map", "It is low."], False),
+    ],
+)
+def test_a_heading_names_that_appendix_in_any_way(lines, is_closed):
+    assert closed("It is old.", "The bids are in exempt Appendix 4.", *lines) == ("report" if is_closed else "")
+
+
+@pytest.mark.parametrize(
+    ("kind", "heading", "is_closed"),
+    [
+        ("report", {"text": "Offers (Appendix 4)", "where": [{"page": 2}]}, True),
+        ("report", {"text": "Offers - Appendix 4", "label": "3."}, False),
+        ("report", {"text": "It is very low, " * 4 + "as shown - Appendix 4", "where": [{"page": 2}]}, False),
+        ("other", {"text": "Offers (Appendix 4)"}, True),
+    ],
+)
+def test_the_place_of_a_title_shows_whether_it_heads_that_appendix(kind, heading, is_closed):
+    paper = section(kind, "It is low.")
+    paper["blocks"][:0] = [{"kind": "paragraph", "text": "Pier"}, {"kind": "heading", **heading}]
+    sections = [section("report", "The bids are in exempt Appendix 4."), paper]
+    agenda = [{"number": "1", "title": "Pier", "description": "Appendix 4 is confidential."}]
+    pack = with_exempt_flags(m.AgendaPack(source={"sha256": "0" * 64}, agenda=agenda, sections=sections))
+    assert [found.exempt for found in pack.sections] == [False, is_closed]
 
 
 def test_a_form_that_says_there_is_no_exempt_appendix_leaves_its_report_open():

@@ -9,6 +9,7 @@ from agendaparse import models as m
 from agendaparse.grammar.meetings.exclusions import Business, find_exempt
 from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.grammar.privacy.marks import has_mark
+from agendaparse.grammar.reports.markings import marks_margin
 from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.matching.exempt.packs import with_renewed_flags
 from tests.display.private_papers import PUBLIC, SECRET
@@ -120,6 +121,45 @@ def test_every_mark_counts_and_no_subject_does(place):
     assert [words for words in SUBJECTS if words_shown(PLACES[place](words)) != {PUBLIC, SECRET}] == []
 
 
+@pytest.mark.parametrize(
+    ("footer", "is_private"),
+    [
+        ("Elmbury Council Confidential", True),
+        ("Internal and confidential - members only | Page 3 of 9", True),
+        ("PART 2 REPORT", True),
+        ("Cabinet | Part II Report | Page 3", True),
+        ("Local Plan Part 2 Report", False),
+        ("Not a confidential paper", False),
+        ("Elmbury Confidential: No", False),
+        ("Elmbury Confidential Reporting Policy", False),
+        ("Call the town hall on any weekday for free and confidential advice", False),
+    ],
+)
+def test_a_short_footer(footer, is_private):
+    assert marks_margin(footer) is is_private
+
+
+@pytest.mark.parametrize(
+    ("line", "is_private"),
+    [
+        ("Private (or market) homes are those that are sold or let.", False),
+        ("Exempt (Class N) homes are those of students", False),
+        ("Confidential (or unnamed) complaints rose by a tenth.", False),
+        ("Exempt: homes that private landlords let to students.", False),
+        ("Restricted - lanes on which nobody may park.", False),
+        ("Confidential - the bids are listed below.", True),
+        ("EXEMPT - the bids are listed below.", True),
+        ("Exempt - The bids are listed below.", True),
+        ("Restricted - to be read by councillors only.", True),
+        ("Exempt (in part) as disclosure would harm a firm.", True),
+        ("Private - pay review", True),
+    ],
+)
+def test_the_first_word_of_a_sentence_is_no_mark(line, is_private):
+    for above in ([*OPENING[:4], block(line, 2), *OPENING[4:]], [block(line), *OPENING], [*OPENING, heading(line, 2)]):
+        assert (SECRET not in words_shown(report(*above))) is is_private
+
+
 def mail(subject, note="Please read this before Tuesday."):
     message = email.message.EmailMessage()
     message["To"] = "members@elmbury.example"
@@ -215,6 +255,15 @@ def closes_next_minute(title, text):
         ("Cytunwyd i drafod yr eitem nesaf yn breifat.", True),
         ("There being no objection the press and public were excluded.", True),
         ("The Finance and Staffing Committee went into private session.", True),
+        ("RESOLVED: to continue the meeting in private.", True),
+        ("RESOLVED:\nTo continue in private.", True),
+        ("Members voted unanimously to continue in private.", True),
+        ("Resolved that, given the nature of the business that is to come, the Council continue in private.", True),
+        ("A motion to continue in private was carried.", True),
+        ("A motion to continue in private was lost.", False),
+        ("It was resolved not to continue in private.", False),
+        ("Members voted to allow the talks to continue in private.", False),
+        ("It was agreed that the land continue in private ownership.", False),
         ("The Police and Crime Panel went into private session.", False),
         ("It was agreed that the matter be considered in committee.", False),
         ("It was agreed that the next meeting be held in private.", False),

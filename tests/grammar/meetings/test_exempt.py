@@ -18,6 +18,10 @@ from agendaparse.grammar.meetings.exempt import find_exemption, group_heading
         ("in Schedule 7(A) to the Local Government (Scotland) Act 1973", "Schedule 7(A) to the Local Government (Scotland) Act 1973"),
         ("under Part 1 of Schedule 6.", "Part 1 of Schedule 6"),
         ("in Schedule 6 of the Local Government Act (Northern Ireland) 2014", "Schedule 6 of the Local Government Act (Northern Ireland) 2014"),
+        ("Restricted, as it has details that are listed in Part 1 of Schedule 6", "Part 1 of Schedule 6"),
+        ("under Schedule 12A to discuss contract terms", "Schedule 12A"),
+        ("under Schedule 12A of the Access to Information Act", "Schedule 12A"),
+        ("under Schedule 12 A of the Act", "Schedule 12 A"),
         ("ym Mharagraff 12 ac 13 Rhan 4 o Atodlen 12A", "Mharagraff 12 ac 13 Rhan 4 o Atodlen 12A"),
         ("under s.1(2) of the Public Bodies (Admission to Meetings) Act 1960", "s.1(2) of the Public Bodies (Admission to Meetings) Act 1960"),
         ("Pay (Public Bodies (Admission to Meetings) Act 1960)", "Public Bodies (Admission to Meetings) Act 1960"),
@@ -45,6 +49,10 @@ def test_marks(text: str) -> None:
     ["there were no exempt items", "Exemption Policy for street trading", "Minutes", "Appendix E – Exempt Information NO",
      "Schedule 12 of the Act", "tax exempt organisations", "", "Schedule 7A", "Paragraph 2 of Schedule 6",
      "Part 1 of Schedule 6 of the Licensing Act", "Part 1 of Schedule 7A of the VAT Act",
+     "under paragraph 8 of Schedule 12 and Standing Order 5", "Schedule 12 as amended", "Schedule 12A to the Highways Act 1980",
+     "To vary Part 1 of Schedule 6.", "Part 1 of Schedule 6 (Affordable Housing) in the section 106 agreement",
+     "By virtue of Part 1 of Schedule 6 to the Local Government Finance Act 1988", "Schedule 12A of the lease",
+     "Schedule 6 of the Local Government (Scotland) Act 1973",
      "Public Questions (Public Bodies (Admission to Meetings) Act 1960)"],
 )  # fmt: skip
 def test_not_exempt(text: str) -> None:

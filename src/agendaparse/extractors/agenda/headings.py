@@ -9,6 +9,8 @@ from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.applications.works import names_building_works
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.exempt import group_heading
+from agendaparse.grammar.privacy.grounds import cited_ground
+from agendaparse.grammar.privacy.notes import labels_item, says_how_taken
 
 MAX_TITLE_WORDS = 14  # of a title without a number
 MAX_PART_WORDS = 24
@@ -35,6 +37,21 @@ def names_part(entry: Block) -> bool:
         and is_short(text, MAX_TITLE_WORDS)
         and not text.endswith(".")
     )
+
+
+def is_note_on_item(item: Block, entry: Block) -> bool:
+    """Whether a line such as "To be taken in private" is about the item above it, and heads no closed part.
+
+    The words may be either, so it must be a sentence, cite a ground, or be set as text under the item's title.
+    """
+    text = entry.text
+    if entry.capitals or entry.position.wide or text.endswith(":"):
+        return False
+    stands_out = entry.bold or entry.kind == "heading"
+    if not (says_how_taken(text) or (labels_item(text) and not stands_out)):
+        return False
+    is_set_as_text = not stands_out and item.visibly_emphasised
+    return text.endswith(".") or cited_ground(text) is not None or is_set_as_text
 
 
 def describes_application(entry: Block, above: Block) -> bool:

@@ -23,6 +23,10 @@ _STEMS = ("exclu", "withdraw", "to leave", "private", "session", "taken as", "cy
 _PUBLIC_STEMS = ("press", "public")
 _GOING_STEMS = ("into ", "to part", "in '", "in ‘", 'in "', "in “")
 
+_CONTINUE_IN_PRIVATE = rf"""
+    (?:continue|proceed)s? \s (?: (?:the\s(?:rest|remainder)\sof\s)? (?:the|its|this) \s meeting \s )?
+    in \s (?: {PRIVATE} \s session | private | camera ) (?= \s*(?:$|[.,;:(]) | \s(?:to|for|as|due|because|under|was)\b )
+"""
 _EXCLUSION = regex.compile(
     rf"""
       \b exclu(?:de[sd]?|sion|ding) (?:\W+(?:of|the|all|any|members|from|meeting)){{0,6}} \W+ (?:press|public)\b
@@ -30,8 +34,9 @@ _EXCLUSION = regex.compile(
     | \b (?:press|public) \W+ exclusion\b
     | (?<!member\sof\sthe\s) \b (?:press|public) \s (?:will\sbe|be|are|were) \s \w+ed \s to \s (?:withdraw|leave)\b
     | \b (?:moved?|go|went) \s (?:the\smeeting\s)? into \s {PRIVATE} \s session\b
+    | \b (?:resolve|resolution|motion) \s (?:to|that\sthe\s\w+) \s {_CONTINUE_IN_PRIVATE}
     | \b (?:items?|business)\b [^.;]{{0,40}}
-      \b be \s (?: (?:taken|considered) \s in \s private | taken \s as \s {PRIVATE} \s business ) \b
+      (?<!not\s) \b be \s (?: (?:taken|considered) \s in \s private | taken \s as \s {PRIVATE} \s business ) \b
     | \b (?: g?wahardd\w* | eithri(?:o|wyd|r) | [cg]a(?:u|ewyd)\sallan ) \b .{{0,40}} \b cyhoedd\b  # exclude, shut out
     | \b [cg]a(?:u|ewyd) \b .{{0,20}} \b cyhoedd \s allan\b
     | \b cyhoedd\b .{{0,30}} \b eu \s (?:gwahardd|heithrio|cau\sallan) \b                         # be excluded
@@ -52,6 +57,7 @@ _THIS_BUSINESS = r"""
     (?:this|following|next(?!\smeeting)|remaining|remainder|rest) \s (?:\w+\s){0,2}
     (?:item|matter|business|meeting|agenda|report|application|discussion|debate|hearing|minute|proceeding)s?
 """
+_DECIDED_TO = "(?:resolved|agreed|voted|decided)"
 _THOSE_MEETING = f"(?:meeting|members|{BODY_NOUN}|{CLLRS})"
 _MET_IN_PRIVATE = rf"""
     (?:met|sat|convened) \s {_IN_PRIVATE}
@@ -64,6 +70,9 @@ _CLOSING = regex.compile(  # only minutes say these; in an agenda they describe 
       \b {_THOSE_MEETING} \s (?:(?:then|now|was)\s){{0,2}}
       (?: (?:continued|resumed|proceeded|reconvened|moved|went|passed|held) \s | (?=entered) ) {_IN_PRIVATE}
     | \b (?:resolved|agreed) \b [^.;]{{0,40}} \b (?:(?:continue|proceed|move|go|sit)s?\s|(?=enter)) {_IN_PRIVATE}
+    | (?: ^ | \b {_DECIDED_TO} (?:\s\w+ly)? (?:,[^.;]{{1,120}},)? ) \W* to \s {_CONTINUE_IN_PRIVATE}
+    | (?: ^\W* that \s the \s | \b {_DECIDED_TO} \b [^.;]{{0,160}} \b )
+      {_THOSE_MEETING} \s (?:(?:now|should)\s)? {_CONTINUE_IN_PRIVATE}
     | \b (?: (?:resolved|agreed) (?:,[^.;]{{1,120}},)? \s to \s (?:take|consider|discuss|hear)
            | took | considered | discussed | heard ) \s (?:the\s)? {_THIS_BUSINESS} \s {_IN_PRIVATE}
     | \b (?: {_THOSE_MEETING} \s (?:(?:then|now|do|should)\s)?
@@ -158,11 +167,11 @@ _NOT_PASSED = regex.compile(
     rf"""
       \b (?: not | {_NO} (?:\smembers\sof\sthe)? | unnecessary | whether | why | would | might | could ) \b
       (?:\s\w+){{0,6}} \s exclu                                                              # no need to exclude
-    | \b (?:not|{_NO}|unnecessary)\b (?:\s\w+){{0,2}} \s (?:go|move) \s into \b
+    | \b (?:not|{_NO}|unnecessary)\b (?:\s\w+){{0,2}} \s (?: (?:go|move) \s into \b | {_CONTINUE_IN_PRIVATE} )
     | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:{DEFEATED}|withdrawn|not\sseconded)\b
     | (?: \b(?:motion|proposal|this) | (?:^|[,.;]\s|\b(?:but|vote|hands)\s)(?:it|which) ) \s (?:was\s)? {LOST} \b
       (?! \s (?:\w+ly\s)? (?:under|within|in(?:to)?|outside|due(?!\sto)|to\sbe) \b )         # not "this fell under"
-    | \b excluded \s was \s (?:{DEFEATED}|{LOST}) \b                                        # a motion that ...
+    | \b (?:excluded|private) \s was \s (?:{DEFEATED}|{LOST}) \b                            # a motion that ...
     | \b excluded \s if\b | \b not \s (?:required|necessary|needed) \W* $
     """,
     regex.IX,
@@ -195,15 +204,15 @@ _SETTLED = regex.compile(
 )
 _PASSED = regex.compile(
     rf"""
-      \b (?:{_RESOLVED}|were|been|went|moved|passed|\w+wyd) \b | ^\W*that\b | \bbe\sexcluded
+      \b (?:{_RESOLVED}|were|been|went|moved|passed|\w+wyd) \b | ^\W*that\b | \bbe\sexcluded | \bwas\scarried
     | \b (?:{_THOSE_MEETING}|chair\w*|convener|mayor) \b [^.;]{{0,160}} (?<!\bha[ds]) \s excluded \s (?:the|members) \b
     """,
     regex.IX,
 )
 OF_MEETING = regex.compile(
-    r"""
+    rf"""
       \b (?:press|meeting|session|items?|business|act|exempt|confidential|withdraw|wasg|[cg]yfarfod|eitem(?:au)?) \b
-    | (?:excluded|public|cyhoedd) \W* $
+    | (?:excluded|public|cyhoedd) \W* $ | \b {_CONTINUE_IN_PRIVATE}
     """,
     regex.IX,
 )
@@ -227,7 +236,8 @@ def mentions_exclusion(text: str) -> bool:
 
 def is_onward(text: str) -> bool:
     """Whether an exclusion says that it is for business that is still to come."""
-    return any(pattern.search(text) for pattern in (REMAINING, NAMED_ITEMS, NEXT_ITEMS)) or "this point" in text
+    names_business = any(pattern.search(text) for pattern in (REMAINING, NAMED_ITEMS, NEXT_ITEMS))
+    return names_business or "this point" in text or "continue in private" in text
 
 
 def minuted_exclusions(title: str, text: str, own_name: str | None) -> list[str]:

@@ -27,6 +27,7 @@ from agendaparse.grammar.meetings.exempt import find_ground, group_heading
 from agendaparse.grammar.meetings.minutes_words import CONCLUDED, MAY_CONCLUDE
 from agendaparse.grammar.privacy.grounds import GROUND
 from agendaparse.grammar.privacy.marks import has_mark
+from agendaparse.grammar.privacy.notes import labels_item, says_how_taken, says_was_taken
 from agendaparse.grammar.privacy.words import MARK, PRIVATE, has_privacy_word
 from agendaparse.grammar.reports.appendices import SECOND_PART
 from agendaparse.grammar.sentences import sentences
@@ -198,10 +199,16 @@ def _covered_by(business: Sequence[Business], index: int, minuted: bool) -> Iter
         yield from _until_reopened(business, index)
     if minuted and _ends_with_closed_heading(entry):
         yield from _until_reopened(business, index)
-    is_marked = entry.marked or is_closed_title(entry.title)
+    is_marked = entry.marked or is_closed_title(entry.title) or _has_private_note(entry, minuted)
     covered = [index] if is_marked and not considers_exclusion(entry.title) else []
     for item in covered + _excluded_items(business, index, minuted):
         yield from _with_sub_items(business, item)
+
+
+def _has_private_note(entry: Business, minuted: bool) -> bool:
+    """Whether a note under an item says that it is taken in private."""
+    lines = entry.text.splitlines()
+    return any(map(says_was_taken, lines)) if minuted else any(says_how_taken(own) or labels_item(own) for own in lines)
 
 
 def _ends_with_closed_heading(minute: Business) -> bool:
@@ -213,7 +220,7 @@ def _ends_with_closed_heading(minute: Business) -> bool:
 
 
 def _heads_closed_business(line: str) -> bool:
-    if not has_privacy_word(line):
+    if not has_privacy_word(line) or says_was_taken(line):
         return False
     heading = group_heading(line)
     return heading[1] if heading else _ONLY_MARK.fullmatch(line) is not None

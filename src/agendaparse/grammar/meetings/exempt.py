@@ -6,7 +6,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.privacy.appendices import marks_only_appendices
-from agendaparse.grammar.privacy.grounds import GROUND, cited_ground
+from agendaparse.grammar.privacy.grounds import GROUND, UNDER, cited_ground
 from agendaparse.grammar.privacy.marks import has_mark
 from agendaparse.grammar.privacy.words import (
     IN_PRIVATE,
@@ -66,7 +66,7 @@ _OPEN = regex.compile(
     regex.IX,
 )
 _UNDER_GROUND = regex.compile(  # "Items restricted in accordance with Part 1 of Schedule 6"
-    rf"\s (?:under|in\saccordance\swith|in\sterms\sof|by\svirtue\sof) \s (?:section\s\d+,?\s)? {GROUND} $", regex.IX
+    rf"\s {UNDER} \s (?:section\s\d+,?\s)? {GROUND} $", regex.IX
 )
 _MARK = regex.compile(
     rf"""

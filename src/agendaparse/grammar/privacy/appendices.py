@@ -7,7 +7,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.privacy.grounds import cited_ground
 from agendaparse.grammar.privacy.marks import has_mark
 from agendaparse.grammar.privacy.words import MARK, NOT_PUBLIC
-from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
+from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX, with_label_in_digits
 
 _NOUN = rf"(?:{APPENDICES}|{APPENDIX})"
 _LABEL = r"(?: \d{1,2}[a-z]? | (?-i:[A-Z]\d?|[IVX]{2,4}) ) \b"
@@ -51,6 +51,7 @@ _ITSELF = regex.compile(
 
 def exempt_labels(text: str) -> Iterator[str]:
     """The labels of the appendices that a sentence or a list calls exempt, in lower case: "b" for "Appendix B"."""
+    text = with_label_in_digits(text)
     for names, following in pairwise([*_NAMES.finditer(text), None]):
         if names is not None:
             rest = text[names.end() : following.start() if following else None].removeprefix(".")
@@ -60,7 +61,7 @@ def exempt_labels(text: str) -> Iterator[str]:
 
 def named_labels(text: str) -> Iterator[str]:
     """The labels of all the appendices that a text names, in lower case."""
-    return (label for names in _NAMES.finditer(text) for label in _labels(names))
+    return (label for names in _NAMES.finditer(with_label_in_digits(text)) for label in _labels(names))
 
 
 def mentions_appendix(text: str) -> bool:

@@ -23,13 +23,35 @@ _LOCAL_GOVERNMENT_ACT = r"""
         (?:\s*\((?:northern\s+ireland|ni)\))? (?:,?\s*(?:1972|1973|1985|2014))? (?:\s*\(as\s+amended\))?
       | d?deddf \s+ llywodraeth \s+ leol (?:\s+1972)? )
 """
-_OF_OTHER_LAW = r"\s+ (?:of|to) \s+ (?!(?:the\s+)? (?:local\s+government|act|said|above|197\d|2014) \b)"
+UNDER = r"(?: under | in\saccordance\swith | in\sterms\sof | by\svirtue\sof )"
+"""A pattern for the words between a mark and its ground."""
+
+_TITLE = r"(?: \s \( [^()]{1,60} \) )?"
+_OF_DEED = rf"""
+    {_TITLE} \s+ (?:of|to|in) \s+ the \s+ (?: (?:section\s|s\.?)\d+\s | \w+\s )? (?:lease|deed|agreement|contract) \b
+"""
+_OF_OTHER_LAW = rf"""
+    {_TITLE} \s+ (?:of|to) \s+
+    (?! (?:the\s+)? (?: local\s+government (?! \W+ (?!act|scotland|access|northern|ni\b) \p{{L}} )
+                      | act | said | above | 197\d | 2014 ) \b )
+"""
+# Schedule 12A is often miscited, so only the name of a clearly different Act rules it out.
+_OF_NAMED_ACT = r"""
+    \s+ (?:of|to) \s+ the \s+ (?: (?!(?:the|local|public|access|gov\w*|lg|said|above|freedom)\b) [\w&()]+ \s ){1,6}
+    (?-i:Act) \b (?!,?\s1972)
+"""
+_AFTER_PRIVACY_OR_ALONE = rf"""
+    (?: \b (?:exempt|restricted|confiden|private|closed|in\scommittee|exclu|publication|virtue|disclos) .{{0,200}}
+      | (?:^|[.(:]) \s* (?:{UNDER}\s)? (?:{_PARAGRAPHS}{_OF})? )
+"""
 _SCHEDULE = rf"""
-    (?: (?:schedule|sch\.?|atodlen) \s* 12 \s* (?:a|\(a\))
-      # Many laws have these two, so the paragraph, the part or the Act must be cited with them.
+    (?: (?:schedule|sch\.?|atodlen) \s* 12 \s* (?:a(?=\b|of\b)|\(a\)) (?!{_OF_NAMED_ACT})
+      # Many laws and deeds have the other two, so the Act, or else the paragraph or the part, must be cited with them.
+      | schedule \s* 7 \s* (?:a|\(a\)) (?= {_OF} local \s+ government \s* \(scotland )
+      | schedule \s* 6 (?= {_OF} local \s+ government \s* act \s* (?:\(n|,?\s*2014) )
       | (?<= (?:{_PARAGRAPHS}|{_PART}) {_OF} ) schedule \s* 7 \s* (?:a\b|\(a\)) (?!{_OF_OTHER_LAW})
-      | (?<= part\s+(?:1|i) {_OF} ) schedule \s* 6 \b (?!{_OF_OTHER_LAW})
-      | schedule \s* (?:7\s*(?:a|\(a\))|6) (?= {_OF} local \s+ government \s* (?:\(scotland|act\s*\(n) ) )
+      | (?=schedule) (?<= {_AFTER_PRIVACY_OR_ALONE} part\s+(?:1|i) {_OF} ) schedule \s* 6 \b (?!{_OF_OTHER_LAW}) )
+    (?!{_OF_DEED})
 """
 _SECTION_1_2 = r"(?:section|s\.?) \s* 1 \s* \(2\)"
 ACT_OF_1960 = r"public \s+ bodies \s* \(? admissions? \s+ to \s+ meetings? \)? \s* act ,? \s* (?:1960|\(1960\))"

@@ -18,10 +18,13 @@ from agendaparse.grammar.privacy.words import (
     PRIVATE_SESSION,
     has_privacy_word,
 )
-from agendaparse.grammar.reports.appendices import APPENDIX
+from agendaparse.grammar.reports.appendices import APPENDIX, with_label_in_digits
+from agendaparse.grammar.sentences import has_finite_verb
 from agendaparse.grammar.text import letters_of
 
 MAX_MARK_CHARS = 400  # a mark may give its ground
+MAX_STAMP_WORDS = 8  # of a footer in which "confidential" is a mark wherever it is, without page numbers
+MIN_SENTENCE_WORDS = 4  # after its first word, if only a full stop shows that it is a sentence
 
 # What is passed on cannot be taken back, so "confidential" and "exempt" are marks unless their subject is known.
 _SUBJECT = rf"""
@@ -107,6 +110,29 @@ _ABOUT_PRIVACY = regex.compile(
     """,
     regex.IX,
 )
+_FIRST_WORD = regex.compile(  # "Private (or market) homes are", "Exempt: homes that are empty"
+    rf"""
+    \W* (?-i:(?=\p{{L}}\p{{Ll}})) (?: (?:{NOT_PUBLIC}|sensitive) \s? \( [^()]{{1,80}} \) ,?
+                                    | (?!confidential) (?:{NOT_PUBLIC}|sensitive) (?: : | \s?[–—] | \s- ) )
+    \s? (?P<rest> (?-i:\p{{Ll}}) .* )
+    """,
+    regex.IX,
+)
+_ABOUT_PAPER = regex.compile(  # what follows a true mark: "Restricted - this is for councillors only."
+    rf"""
+    \b (?: {PAPER_NOUN} | {BUSINESS_NOUN} | information | this | para(?:graph)?s? | virtue | confiden\w+ | sensitive
+         | (?:councillors|members) \s only | circulat\w+ | distribut\w+ | cop(?:y|ied) | shared? | forward\w*
+         | publish\w* ) \b
+    """,
+    regex.IX,
+)
+_IN_STAMP = regex.compile(
+    r"""
+    (?<! \b (?:no|not|non|nothing|none|if|any|whether) \b [^.|]{0,30} )  # "Not a confidential paper"
+    \b (?:confidential|[cg]yfrinachol) \b
+    """,
+    regex.IX,
+)
 _PRIVATE_PACK = regex.compile(rf"\({NOT_PUBLIC}\b", regex.IX)
 _COVERING_NOTE = regex.compile(  # not "Any attached files are confidential", which is at the foot of many e-mails
     rf"""
@@ -122,11 +148,28 @@ def has_mark(text: str) -> bool:
     text = text[:MAX_MARK_CHARS]
     if not has_privacy_word(text):
         return False
-    if is_answered_no(text):
+    if is_answered_no(text) or starts_sentence(text):
         return False
-    parts = _SEPARATOR.split(_KNOWN_SUBJECT.sub("subject", text))
+    parts = _SEPARATOR.split(_KNOWN_SUBJECT.sub("subject", with_label_in_digits(text)))
     bare_parts = (" ".join(_AROUND_MARK.sub(" ", part).split()) for part in parts)
     return any(map(_MARKED_PART.fullmatch, bare_parts)) or _MARKED_PHRASE.search(text) is not None
+
+
+def starts_sentence(text: str) -> bool:
+    """Whether a word of privacy is only the first of a sentence on another subject, which may define that word."""
+    match = _FIRST_WORD.match(text)
+    if match is None or _ABOUT_PAPER.search(text.partition(" ")[2]) or is_about_privacy(text):
+        return False
+    rest = match["rest"]
+    return has_finite_verb(rest) or (rest.endswith(".") and len(rest.split()) >= MIN_SENTENCE_WORDS)
+
+
+def is_confidential_stamp(text: str) -> bool:
+    """Whether "confidential" is one of the few words of a stamp or a footer, and is neither denied nor its subject."""
+    if not has_privacy_word(text) or is_answered_no(text):
+        return False
+    words = filter(letters_of, _AROUND_MARK.sub(" ", text).split())
+    return len(list(words)) <= MAX_STAMP_WORDS and _IN_STAMP.search(_KNOWN_SUBJECT.sub("subject", text)) is not None
 
 
 def marks_part_of_paper(heading: str) -> bool:

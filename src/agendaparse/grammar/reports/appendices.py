@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.values import ONES, lower_case
 
 APPENDIX = r"(?:appendix|annex(?:e|ure)?|atodiad|attachment|enclosure)"
 """A pattern for the singular."""
@@ -31,6 +32,16 @@ _HEADED = regex.compile(
     regex.IX,
 )
 _FILE = regex.compile(rf"(?:^\d+\s+|\s)[-–]\s?{APPENDIX}\b", regex.IGNORECASE)
+_AFTER_TITLE = regex.compile(  # "Bids - Appendix 2", "Bids (Appendix 2)", "Item 7 Appendix 2"
+    rf"""
+    (?: [-–—:,|(\[] | \bitem \s \d\w{{0,3}} | (?-i:\p{{L}}\p{{Ll}}\s(?=\p{{Lu}}{{2}})) ) \s*
+    (?P<name> {APPENDIX} \s* (?: [a-z]?\d{{1,2}}[a-z]? | [a-z] | [ivx]{{2,4}} ) ) [)\]]? $
+    """,
+    regex.IX,
+)
+_WORDED_LABEL = regex.compile(
+    rf"(?<= \b {APPENDIX} \s ) (?: (?:no\.?|number) \s? (?=\d) | (?P<word>{'|'.join(ONES[1:])}) \b )", regex.IX
+)
 _LIST = regex.compile(rf"(?:\d{{1,2}}(?:\.\d{{0,2}})?[.)]?\s+)?(?:list\s+of\s+)?{APPENDICES}\W*", regex.IGNORECASE)
 _CITED = regex.compile(  # "at Appendix B", but not "Appendix B of the Constitution"
     rf"\b(?i:{APPENDIX})\s(\d{{1,2}}|[A-Z])\b(?!\s(?:of|to)\sthe\s(?!report\b))"
@@ -54,6 +65,17 @@ def read_appendix(text: str) -> Appendix | None:
 def heads_appendix(text: str) -> bool:
     """Whether a text is the heading of an appendix."""
     return _HEADED.match(text) is not None
+
+
+def name_after_title(heading: str) -> str | None:
+    """The name of the appendix with which a heading ends: "Appendix 2" for "Bids received - Appendix 2"."""
+    match = _AFTER_TITLE.search(with_label_in_digits(heading))
+    return match["name"] if match else None
+
+
+def with_label_in_digits(text: str) -> str:
+    """Write "Appendix Two" and "Appendix No. 2" as "Appendix 2"."""
+    return _WORDED_LABEL.sub(lambda match: str(ONES.index(lower_case(match["word"]))) if match["word"] else "", text)
 
 
 def names_appendix(title: str) -> bool:

@@ -7,7 +7,14 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.privacy.appendices import marks_only_appendices
 from agendaparse.grammar.privacy.grounds import BY_VIRTUE_OF, GROUND
-from agendaparse.grammar.privacy.marks import MAX_MARK_CHARS, has_mark, is_answered_no, marks_name
+from agendaparse.grammar.privacy.marks import (
+    MAX_MARK_CHARS,
+    has_mark,
+    is_answered_no,
+    is_confidential_stamp,
+    marks_name,
+    starts_sentence,
+)
 from agendaparse.grammar.privacy.words import (
     CONFIDENTIAL,
     MARK,
@@ -43,9 +50,12 @@ _MARKING = regex.compile(
     regex.IX,
 )
 _PART_2_PAPER = regex.compile(  # "Part 2 Appendix A - Bids"
-    rf"(?P<part>{SECOND_PART}) \ (?:{APPENDIX}|report) (?:\ \w{{1,2}})? (?: \s*[:–—-] .* )?", regex.IX
+    rf"(?P<name> {SECOND_PART} \ (?:{APPENDIX}|report) ) (?:\ \w{{1,2}})? (?: \s*[:–—-] .* )?", regex.IX
 )
 _PART_2_OF_APPENDIX = regex.compile(rf"{APPENDIX} (?:\ \w{{1,3}})? [\s:(–—-]+ {SECOND_PART} \W*", regex.IX)
+_PART_2_STAMP = regex.compile(  # "Cabinet | Part 2 Report | Page 3", but not "Local Plan Part 2 Report"
+    rf"(?: ^\W* | [|(–—-]\s* ) {SECOND_PART} \s report \s* (?: $ | [|):–—-] | page\b | \d )", regex.IX
+)
 _PART_2 = regex.compile(SECOND_PART, regex.IGNORECASE)
 _AFTER_TITLE = regex.compile(rf"(?:\(|\s[–—-]\s) (?:{MARK}|(?:in\s)?{PRIVATE_SESSION}) \)?$", regex.IX)
 _APPENDIX = rf"(?:the\ )?(?:{APPENDIX}|{APPENDICES})\b[^.]{{0,20}}"
@@ -179,6 +189,8 @@ def read_markings(lines: Sequence[str]) -> Iterator[bool | None]:
 
 
 def _read_line(text: str, following: str) -> bool | None:
+    if starts_sentence(text):
+        return None
     is_label = text.endswith((":", "?"))
     if field := _FIELD.match(text):
         value = field["value"] or (following if is_label or _is_answer(following) else "")
@@ -200,7 +212,7 @@ def _is_answer(text: str) -> bool:
 
 def is_marking(text: str) -> bool:
     """Whether a text is worded like a marking, though it may be a label: "Private:"."""
-    return bool(_MARKING.fullmatch(text)) or states_exemption(text)
+    return (bool(_MARKING.fullmatch(text)) and not starts_sentence(text)) or states_exemption(text)
 
 
 def classifies_entry(text: str) -> bool:
@@ -225,8 +237,10 @@ def withholds_appendix(text: str) -> bool:
 
 def marks_margin(text: str) -> bool:
     """Whether a running head, a footer or a watermark has a mark, perhaps beside other words."""
-    stated = next(read_markings([text]))
-    return has_mark(text) and not marks_only_appendices(text) if stated is None else stated
+    if (stated := next(read_markings([text]))) is not None:
+        return stated
+    is_marked = has_mark(text) or is_confidential_stamp(text) or _PART_2_STAMP.search(text) is not None
+    return is_marked and not marks_only_appendices(text)
 
 
 def may_be_marked(lines: Sequence[str], printed: Sequence[str] = ()) -> bool:
@@ -240,7 +254,7 @@ def _is_doubtful(line: str, printed: Sequence[str]) -> bool:
     is_marked = (
         is_marking(line) or is_marking(" - ".join(line.rsplit("-", 1))) or (is_title and marks_name(line, printed))
     )
-    return is_marked and not is_answered_no(line)
+    return is_marked and not is_answered_no(line) and not starts_sentence(line)
 
 
 def names_part_2(group: str) -> bool:
@@ -249,9 +263,9 @@ def names_part_2(group: str) -> bool:
 
 
 def part_before_paper(line: str) -> str | None:
-    """The part in a title such as "Part II Appendix", in lower case; None for any other line."""
+    """The part and the paper in a title such as "Part II Appendix B", in lower case; None for any other line."""
     match = _PART_2_PAPER.fullmatch(line)
-    return match["part"].lower() if match else None
+    return match["name"].lower() if match else None
 
 
 def is_part_2_of_appendix(line: str) -> bool:

@@ -8,7 +8,7 @@ from agendaparse.grammar.privacy.appendices import exempt_labels, marks_only_app
 from agendaparse.grammar.privacy.grounds import cited_ground
 from agendaparse.grammar.privacy.marks import has_mark
 from agendaparse.grammar.privacy.words import has_privacy_word
-from agendaparse.grammar.reports.appendices import heads_appendix
+from agendaparse.grammar.reports.appendices import heads_appendix, name_after_title, with_label_in_digits
 from agendaparse.grammar.reports.markings import (
     TITLE_BLOCKS,
     TOP_BLOCKS,
@@ -19,7 +19,7 @@ from agendaparse.grammar.reports.markings import (
     states_exemption,
     withholds_appendix,
 )
-from agendaparse.matching.exempt.headings import inner_headings, lines_of
+from agendaparse.matching.exempt.headings import inner_headings, lines_of, names_after_titles
 from agendaparse.matching.papers import label_in, listed_appendix
 from agendaparse.models import AgendaItem, AgendaPack, Report, Section
 from agendaparse.models.navigation import SectionIndex, file_of
@@ -105,7 +105,8 @@ def _markings(report: Report, section: Section) -> Iterator[str]:
 def _exempt_labels(report: Report, section: Section, notices: Iterable[str]) -> Iterator[str]:
     for notice in notices:
         yield from _labels_in(notice)
-    yield from filter(None, (listed_appendix(entry).label for entry in report.appendices if has_mark(entry)))
+    marked = map(with_label_in_digits, filter(has_mark, report.appendices))
+    yield from filter(None, (listed_appendix(entry).label for entry in marked))
     for text in (block.full_text for block in section.blocks):
         if has_privacy_word(text) or cited_ground(text):
             yield from exempt_labels(text)
@@ -117,11 +118,11 @@ def _labels_in(notice: str) -> Iterable[str]:
 
 def _labels_of(pack: AgendaPack, section: Section) -> Iterator[str]:
     """The labels of the appendices that a section is, or has in it."""
-    headings = list(inner_headings(section.blocks, heads_appendix))
-    if section.kind != "report":
-        headings += lines_of(section.blocks[:TOP_BLOCKS])[:TOP_BLOCKS]
-    names = [line for line in headings if heads_appendix(line) and not withholds_appendix(line)]
+    top = [] if section.kind == "report" else lines_of(section.blocks[:TOP_BLOCKS])[:TOP_BLOCKS]
+    headings = (*inner_headings(section.blocks, heads_appendix), *filter(heads_appendix, top))
+    names = [line for line in headings if not withholds_appendix(line)]
+    names += [*names_after_titles(section.blocks), *filter(None, map(name_after_title, top))]
     names.append(section.title or "")
     if sum(file_of(other) == file_of(section) for other in pack.sections) == 1:
         names.append(file_of(section) or pack.source.name or "")
-    return filter(None, map(label_in, names))
+    return filter(None, map(label_in, map(with_label_in_digits, names)))

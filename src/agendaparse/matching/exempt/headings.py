@@ -6,13 +6,21 @@ from typing import Final
 
 from agendaparse.grammar.privacy.appendices import marks_only_appendices, mentions_appendix
 from agendaparse.grammar.privacy.marks import is_about_privacy, marks_part_of_paper
-from agendaparse.grammar.reports.appendices import lists_appendices, read_appendix
+from agendaparse.grammar.reports.appendices import (
+    lists_appendices,
+    name_after_title,
+    read_appendix,
+    with_label_in_digits,
+)
 from agendaparse.grammar.reports.labels import is_release_status
-from agendaparse.grammar.reports.markings import TITLE_BLOCKS, TOP_BLOCKS, is_marking, read_markings
+from agendaparse.grammar.reports.markings import TITLE_BLOCKS, TOP_BLOCKS, is_marking, marks_margin, read_markings
 from agendaparse.grammar.reports.nil_values import is_nil_value, names_nobody
-from agendaparse.models import SectionBlock
+from agendaparse.models import Section, SectionBlock
 
 MAX_MARK_WORDS: Final = 6  # of a line that goes with a mark: "of the Local Government Act 1972"
+MAX_HEADING_WORDS: Final = 16
+FOOTER_SHARE: Final = 0.09  # of the height of a page
+MIN_FOOTER_GAP_PT: Final = 20.0  # between the text and the footer
 
 
 def lines_of(blocks: Sequence[SectionBlock]) -> list[str]:
@@ -34,6 +42,19 @@ def has_marked_part(blocks: Sequence[SectionBlock]) -> bool:
     return any(_heads_text(blocks, index) and not _heads_notice(blocks, index) for index in headings)
 
 
+def has_marked_footer(section: Section) -> bool:
+    """Whether a mark is at the foot of a paper's first page. A footer that no other page repeats stays in the text."""
+    page = section.where[0].bbox if section.where else None
+    own = [block for block in section.blocks if page_of(block) == section.first_page]
+    boxes = [(block, box) for block in own if block.where and (box := block.where[0].bbox)]
+    if page is None:
+        return False
+    margin = page[3] * (1 - FOOTER_SHARE)
+    end_of_body = max((box[3] for _, box in boxes if box[1] < margin), default=0)
+    footers = (block.text for block, box in boxes if box[1] >= max(margin, end_of_body + MIN_FOOTER_GAP_PT))
+    return any(marks_margin(text) and not mentions_appendix(text) for text in footers)
+
+
 def inner_headings(blocks: Sequence[SectionBlock], is_wanted: Callable[[str], bool]) -> Iterator[str]:
     """The wanted headings and first lines of pages that have text under them."""
     for index, block in enumerate(blocks):
@@ -43,6 +64,19 @@ def inner_headings(blocks: Sequence[SectionBlock], is_wanted: Callable[[str], bo
             and _heads_text(blocks, index)
         ):
             yield block.text
+
+
+def names_after_titles(blocks: Sequence[SectionBlock]) -> Iterator[str]:
+    """The names of the appendices in a paper that are headed like "Bids received - Appendix 2".
+
+    A report also refers to its appendices in this way, in a numbered heading, in brackets or in a sentence.
+    """
+    for index, block in enumerate(blocks):
+        if block.label or len(block.text.split()) > MAX_HEADING_WORDS:
+            continue
+        is_heading = _starts_page(blocks, index) or (block.kind == "heading" and not block.text.endswith(")"))
+        if is_heading and (name := name_after_title(block.text)) and _heads_text(blocks, index):
+            yield name
 
 
 def _starts_page(blocks: Sequence[SectionBlock], index: int) -> bool:
@@ -56,9 +90,14 @@ def _heads_text(blocks: Sequence[SectionBlock], index: int) -> bool:
         return False
     if not mentions_appendix(blocks[index].text):
         return True
-    if read_appendix(blocks[index + 1].text) and read_appendix(blocks[index].text):
+    if _are_entries(blocks[index].text, blocks[index + 1].text):
         return False
     return index == 0 or _starts_page(blocks, index) or not _leads_list(blocks[index - 1])
+
+
+def _are_entries(*lines: str) -> bool:
+    """Whether some lines all start, or all end, with the name of an appendix."""
+    return all(map(read_appendix, map(with_label_in_digits, lines))) or all(map(name_after_title, lines))
 
 
 def _is_no(text: str) -> bool:

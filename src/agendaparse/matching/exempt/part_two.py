@@ -28,8 +28,13 @@ def part_two_papers(pack: AgendaPack) -> Iterator[int]:
             has_no_other_part = named[_appendix_of(section, titles)] == 1
             if parts or (has_no_other_part and any(map(is_part_2_of_appendix, titles))):
                 yield index
-        elif not in_part_2 and "part ii" in parts:  # "Part 2 Appendix" may belong to Part 2 of a plan
+        elif not in_part_2 and any(map(_needs_no_agenda, parts)):
             yield index
+
+
+def _needs_no_agenda(name: str) -> bool:
+    """Whether a name has only one usual meaning. "Part 2 Appendix" may also belong to Part 2 of a plan."""
+    return name.startswith("part ii") or name.endswith("report")
 
 
 def _titles(section: Section) -> list[str]:
