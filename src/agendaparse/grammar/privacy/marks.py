@@ -118,6 +118,13 @@ _FIRST_WORD = regex.compile(  # "Private (or market) homes are", "Exempt: homes 
     """,
     regex.IX,
 )
+_UNDER_NO_RULE = regex.compile(  # "Exempt under the new scheme are the homes of students". A mark cites its rule.
+    rf"""
+    \W* (?!confidential) {NOT_PUBLIC} \s under (?= (?:\s\S+){{7}} )
+    (?! .{{0,80}} (?: \d | \b (?:para|schedule|act\b|rule|regulation|standing\sorder|{PAPER_NOUN}) ) )
+    """,
+    regex.IX,
+)
 _ABOUT_PAPER = regex.compile(  # what follows a true mark: "Restricted - this is for councillors only."
     rf"""
     \b (?: {PAPER_NOUN} | {BUSINESS_NOUN} | information | this | para(?:graph)?s? | virtue | confiden\w+ | sensitive
@@ -157,6 +164,8 @@ def has_mark(text: str) -> bool:
 
 def starts_sentence(text: str) -> bool:
     """Whether a word of privacy is only the first of a sentence on another subject, which may define that word."""
+    if _UNDER_NO_RULE.match(text):
+        return True
     match = _FIRST_WORD.match(text)
     if match is None or _ABOUT_PAPER.search(text.partition(" ")[2]) or is_about_privacy(text):
         return False
