@@ -148,7 +148,7 @@ def test_a_short_footer(footer, is_private):
         ("Exempt: homes that private landlords let to students.", False),
         ("Restricted - lanes on which nobody may park.", False),
         ("Exempt under the new scheme are the homes of students.", False),
-        ("Exempt under Freedom of Information", True),
+        ("Restricted under Freedom of Information", True),
         ("Exempt under section 43 because it has the prices of the firms.", True),
         ("Confidential under the terms that were agreed with the firm.", True),
         ("Confidential - the bids are listed below.", True),

@@ -19,7 +19,7 @@ from agendaparse.grammar.text import contains_any
 MAX_RULE_CHARS = 600  # between the mention of a standing order and the words that are quoted from it
 
 COUNTS = {"item": 1, "two": 2, "three": 3, "four": 4, "five": 5}
-_STEMS = ("exclu", "withdraw", "to leave", "private", "session", "taken as", "cyhoedd")
+_STEMS = ("exclu", "withdraw", "to leave", "private", "camera", "session", "taken as", "cyhoedd")
 _PUBLIC_STEMS = ("press", "public")
 _GOING_STEMS = ("into ", "to part", "in '", "in ‘", 'in "', "in “")
 

@@ -70,7 +70,8 @@ _MARKED_PHRASE = regex.compile(
 _NAME_OF_CLASS = regex.compile(  # "Private", "Closed Items" and "Exempt Students" may each head the figures for a class
     rf"""
     \W* (?: (?!{CONFIDENTIAL}) (?:{PRIVATE}|sensitive) (?:\s{BUSINESS_NOUN})?
-          | exempt \s (?!information|legal|financial|advice|part|section|{PAPER_NOUN}|{BUSINESS_NOUN}) [\w\s]+ ) \W*
+          | exempt \s (?! information | legal | financial | advice | part | section | under\s(?:para|section)
+                        | {PAPER_NOUN} | {BUSINESS_NOUN} ) [\w\s]+ ) \W*
     """,
     regex.IX,
 )
