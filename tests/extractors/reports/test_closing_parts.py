@@ -87,7 +87,8 @@ def test_a_closing_record_with_unread_values_is_a_table(title, rows, titles):
     ],
 )
 def test_a_table_under_the_contacts_is_kept_unless_it_lists_them(rows, count):
-    assert len(report(f"{TOP}# Contact details\nAnn Ash, Clerk\n{rows}").tables) == count
+    found = report(f"{TOP}# Contact details\nAnn Ash, Clerk\n{rows}")
+    assert [table.title for table in found.tables] == [None] * count
 
 
 def test_a_table_of_one_row_is_kept_once():

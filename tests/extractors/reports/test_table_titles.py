@@ -39,6 +39,7 @@ def test_sums_before_their_names_are_a_table(words, count):
     [
         f"# Table 1: Last Year\n{ROWS}Fuel was cheap.",
         f"# Chart of last year\n{ROWS}Fuel was cheap.",
+        "# PLEASE NOTE:\nFuel was cheap.",
         "# Figure 1: Visits\nVisits rose.",
         "# The ferry will not run in winter.\nFuel was cheap.",
     ],

@@ -53,13 +53,15 @@ def find_captions(flow: Flow) -> dict[int, Caption]:
                 title, is_explicit, [blocks[at] for at in notes if blocks[at] is not title]
             )
         elif _heads_section(line) and index not in explicit:
-            heading = None if section_kind_of(blocks[index]) == "recommendations" else blocks[index]
+            heading = None if section_kind_of(blocks[index]) in ("recommendations", "contacts") else blocks[index]
     return found
 
 
 def _heads_section(line: TextLine) -> bool:
     """Whether a line heads all that follows it, unlike a bold sentence or the caption of a picture."""
-    return line.is_heading and not (read_lead_in(line.text) or is_sentence(line.text) or is_numbered_caption(line.text))
+    if not line.is_heading or read_lead_in(line.text) is not None:
+        return False
+    return not (is_sentence(line.text) or is_numbered_caption(line.text))
 
 
 def _text_line(block: Block, body_size: float) -> TextLine:
