@@ -361,6 +361,7 @@ class Table:
         pages: The PDF pages it is on.
         box: Its bounding box on its first page.
         given: For a table that another library read, whether it continues the one before without a header; else None.
+        column_rules: Where its upright rules are on its first page, if they close it on both sides; else empty.
         header: Its header, once `header_of` in layout has decided it. A changed copy of the table starts without one.
     """
 
@@ -370,6 +371,7 @@ class Table:
     pages: tuple[int | None, ...] = (None,)
     box: Box | None = None
     given: Given | None = None
+    column_rules: tuple[float, ...] = ()
     header: TableHeader | None = field(default=None, init=False, repr=False)
 
     @cached_property

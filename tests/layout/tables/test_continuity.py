@@ -189,3 +189,33 @@ def test_a_table_that_is_tagged_in_parts_is_read_from_its_grid_if_one_part_is_wr
     merged = Tag("Table", [Tag("TR", [*stall.children, *pitch.children])])
     (table,) = tables_of(parse_pages(pages, [Tag("Document", [first, merged])]))
     assert table == [HEADER, "Skiff|1,250|1,310", "Sloop|480|505", "Ketch|610|640", *ROWS.split("\n")]
+
+
+def boxes(*tables, pages=1):
+    """Read boxed tables, one below another or on a page each. Each is its rules and its rows."""
+    canvases = [Canvas(number + 1) for number in range(pages)]
+    for index, (xs, sheet) in enumerate(tables):
+        rows = [row.split("|") for row in sheet.split("\n")]
+        top = 200 + (0 if pages > 1 else 80 * index)
+        ys = [top + 18 * line for line in range(len(rows) + 1)]
+        canvases[index % pages].grid(xs, ys).fill(rows, xs, ys)
+    return tables_of(parse_pages(canvases))
+
+
+@pytest.mark.parametrize("pages", [1, 2])
+@pytest.mark.parametrize(
+    ("xs", "count"), [([50, 162, 252, 400], 2), ([50, 180, 260, 400], 2), ([50, 170, 260, 330, 400], 1)]
+)
+def test_a_box_with_other_rules_is_another_table(xs, count, pages):
+    hall = "Hall|Note|Paid|Due\nRent|May|1,250|1,310\nHeat|June|480|505"
+    below = "Clerk|July|41.20|9.00\nAudit|May|11.10|9.50"
+    if len(xs) == 4:
+        below = "Clerk|July|41.20\nAudit|May|11.10"
+    assert len(boxes(([50, 170, 260, 330, 400], hall), (xs, below), pages=pages)) == count
+
+
+def test_a_box_that_only_leaves_out_a_rule_continues_the_table():
+    hall = "Hall|Paid|Due|Left\nRent|90|1,250|1,310\nHeat|70|480|505"
+    assert (
+        len(boxes(([50, 170, 260, 330, 400], hall), ([50, 260, 330, 400], "Clerk|41.20|9.00\nAudit|11.10|9.50"))) == 1
+    )

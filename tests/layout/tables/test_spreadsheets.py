@@ -5,7 +5,7 @@ from itertools import accumulate
 import pytest
 
 from agendaparse.document import Tag
-from tests.layout.tables.build import PLAIN, Canvas
+from tests.layout.tables.build import PLAIN, Canvas, Tagger
 from tests.layout.tables.spreadsheets import SPACER, parse_pages, parse_sheet, print_sheet, tables_of, workbook
 
 every_way = pytest.mark.parametrize("lines", ["none", "borders", "gridlines"])
@@ -514,3 +514,22 @@ def test_a_total_above_the_header_of_each_page_is_no_row_of_the_page_before():
     for canvas, body in zip(canvases, bodies, strict=True):
         blocks += print_sheet(canvas, f"|All|912|935\n\n*{header}\n{body}", [120, 60, 60, 60])
     assert [header, *bodies[0].split("\n")] in tables_of(parse_pages(canvases, [workbook(blocks)]))
+
+
+def test_pages_that_geometry_reads_keep_the_copies_of_a_tagged_header():
+    """Excel tags its header once for all pages. Here empty cells cut the rows into tables side by side."""
+    pages = [Canvas(1), Canvas(2)]
+    tagger = Tagger(*pages)
+    years = [
+        Tag("TD", [tagger.write(year, x, 150, page) for page in (1, 2)])
+        for x, year in ((300, "2031/32"), (400, "2032/33"))
+    ]
+    blocks = [Tag("Table", [Tag("TR", years)])]
+    for number, name in enumerate(["Ash", "Elm", "Fir", "Oak", "Yew", "Box"]):
+        page, y = 1 + number // 3, 165 + 15 * (number % 3)
+        sums = [tagger.cell(f"{number + 1},{x}", x + 10, y, page) for x in (300, 400)]
+        blocks += [Tag("Table", [Tag("TR", cells)]) for cells in ([tagger.cell(name, 50, y, page)], sums)]
+    pages[0].write(50, 400, "These schemes were approved in May, and the others await a report.")
+    tables = tables_of(parse_pages(pages, [workbook(blocks)]))
+    assert {table[0] for table in tables} == {"|2031/32|2032/33"}
+    assert tables[-1][-1] == "Box|6,300|6,400"

@@ -9,6 +9,7 @@ from agendaparse.layout.furniture.running_heads import running_heads, without_te
 from agendaparse.layout.furniture.single_heads import single_heads
 from agendaparse.layout.furniture.stamps import corner_labels, item_stamps, page_numbers
 from agendaparse.layout.furniture.strips import MarginStrip, SourceTraits, strips_of
+from agendaparse.layout.furniture.table_cells import numbers_in_tables
 from agendaparse.layout.furniture.tabs import paper_heads, take_tabs
 from agendaparse.layout.furniture.watermarks import take_watermarks
 from agendaparse.layout.tables.grid import GridCache
@@ -35,9 +36,10 @@ def take_furniture(
         for tab in take_tabs(pages):
             found.by_page[tab.page].append(tab)
     strips = [strip for page in pages for strip in strips_of(page, traits)]
+    cells = numbers_in_tables(strips, {page.number: page for page in pages}, grids)
     for strip, value in item_stamps(strips):
         found.add(strip, "item_stamp", value)
-    for strip, kind, value in page_numbers(strips):
+    for strip, kind, value in page_numbers([strip for strip in strips if id(strip) not in cells]):
         found.add(strip, kind, value)
     for strip in corner_labels(strips):
         found.add(strip, "item_stamp")

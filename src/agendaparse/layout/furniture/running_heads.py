@@ -13,12 +13,10 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
-from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
-from agendaparse.layout.aligned_tables.numeric import numeric_header_runs
-from agendaparse.layout.aligned_tables.rated import rated_header_runs
 from agendaparse.layout.furniture.banners import are_in_banners
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
+from agendaparse.layout.furniture.table_cells import table_headers
 from agendaparse.layout.furniture.title_blocks import TitleBlocks
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables.grid import GridCache
@@ -33,7 +31,7 @@ from agendaparse.layout.tolerances import (
     TOP_MARGIN_SHARE,
 )
 from agendaparse.layout.wording import NO_WORDING, Wording
-from agendaparse.utils.grouping import group_by, group_pairs
+from agendaparse.utils.grouping import group_pairs
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
@@ -99,7 +97,7 @@ def running_heads(
             else:
                 repeated.add(id(strip))
     heads = [strip for strip in upright if strip.at_top and id(strip) in repeated]
-    repeated -= _table_headers(heads, by_number, wording)
+    repeated -= table_headers(heads, by_number, wording)
     yield from _outermost([strip for strip in upright if not strip.on_tagged_page], repeated)
 
 
@@ -116,18 +114,6 @@ def _may_be_banner(
         any(number.value and number.box.overlap_y(strip.box) > 0 for number in found.get(strip.page, ()))
         for strip in copies
     )
-
-
-def _table_headers(strips: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> set[int]:
-    """The ids of the strips that head a table of statuses or of figures, and so repeat as a running head does."""
-    runs: set[int] = set()
-    for page, on_page in group_by(strips, lambda strip: strip.page).items():
-        if len(on_page) >= MIN_COLUMNS:
-            lines = lines_of((run for strip in on_page for run in strip.runs), page)
-            runs.update(map(id, rated_header_runs(lines, wording)))
-            if any(len(line.segments) >= MIN_COLUMNS for line in lines):
-                runs.update(map(id, numeric_header_runs(lines_of(pages[page].runs, page))))
-    return {id(strip) for strip in strips if id(strip.run) in runs}
 
 
 def _pages_with_head(

@@ -13,7 +13,7 @@ from agendaparse.layout.tables.columns import Interval, extents_of, is_figure, i
 from agendaparse.layout.tables.continuity import are_units, filled, has_figure, header_fits, rows_above_figures
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
-from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT
+from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_BLANK_ROWS_HEIGHT
 from agendaparse.layout.wording import Wording
 from agendaparse.utils.grouping import group_pairs
 
@@ -57,7 +57,7 @@ def _joined(items: Sequence[Item], wording: Wording) -> Table | None:
     headings = list(blocks_in(items[1:-1]))
     if not all(map(_is_heading, headings)) or not _are_header_and_figures(above, below, wording):
         return None
-    if not header_fits(above, below, wording, same_columns=False):
+    if _are_boxed_apart(above, below) or not header_fits(above, below, wording, same_columns=False):
         return None
     columns = _columns_above(above, below)
     if not columns or not all(_follows_closely(upper, lower) for upper, lower in pairwise(items)):
@@ -84,6 +84,25 @@ def _are_header_and_figures(above: Table, below: Table, wording: Wording) -> boo
     if not any(sum(cell.column > 0 for cell in row) >= MIN_COLUMNS - 1 for row in header):
         return False
     return len(top) < len(below.rows) or (len(header) == len(above.rows) and are_units(top, wording))
+
+
+def _are_boxed_apart(above: Table, below: Table) -> bool:
+    """Whether each table has a border of its own, and an upright rule that the other lacks.
+
+    The parts of one sheet share their rules, although one part may leave some out.
+    """
+    upper, lower = above.column_rules, below.column_rules
+    if not (upper and lower):
+        return False
+    shift = upper[0] - lower[0] if above.pages[0] != below.pages[0] else 0.0  # pages may have other margins
+    shifted = [x + shift for x in lower]
+    return not (
+        _are_among(lower, upper) or _are_among(upper, lower) or _are_among(shifted, upper) or _are_among(upper, shifted)
+    )
+
+
+def _are_among(rules: Sequence[float], others: Sequence[float]) -> bool:
+    return all(any(abs(x - other) <= EDGE_TOLERANCE for other in others) for x in rules)
 
 
 def _is_heading(block: Block) -> bool:

@@ -61,6 +61,13 @@ class RuledGrid:
         """The number of rows."""
         return len(self.ys) - 1
 
+    @property
+    def column_rules(self) -> tuple[float, ...]:
+        """Where its upright rules are, from left to right; empty unless they close it on both sides."""
+        xs = distinct_positions(sorted(edge.at for edge in self.vertical if edge.ruled))
+        is_closed = len(xs) > 1 and xs[0] - self.xs[0] <= SNAP and self.xs[-1] - xs[-1] <= SNAP
+        return tuple(xs) if is_closed else ()
+
     def box_of(self, region: Region) -> Box:
         """The rectangle of a cell."""
         row, column, rowspan, colspan = region

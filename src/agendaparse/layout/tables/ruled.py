@@ -129,4 +129,4 @@ def _upright(found: FoundTable) -> FoundTable:
         for cell in table.cells
     ]
     cells.sort(key=lambda cell: (cell.row, cell.column))
-    return replace(found, table=replace(table, cells=cells))
+    return replace(found, table=replace(table, cells=cells, column_rules=()))

@@ -1,0 +1,59 @@
+"""Find the strips that are cells of a table, although they look like page numbers or repeat like running heads."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from agendaparse.document import Page
+from agendaparse.grammar.numbers.pages import bare_page_number
+from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
+from agendaparse.layout.aligned_tables.numeric import numeric_header_runs
+from agendaparse.layout.aligned_tables.rated import rated_header_runs
+from agendaparse.layout.furniture.banners import are_in_banners
+from agendaparse.layout.furniture.strips import MarginStrip
+from agendaparse.layout.lines import lines_of
+from agendaparse.layout.tables.grid import GridCache, could_be_table
+from agendaparse.layout.wording import Wording
+from agendaparse.utils.grouping import group_by
+
+MAX_PAGE_NUMBERS = 2  # on one line: the pack's and the paper's own
+
+
+def table_headers(strips: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> set[int]:
+    """The ids of the strips that head a table of statuses or of figures, and so repeat as a running head does."""
+    runs: set[int] = set()
+    for page, on_page in group_by(strips, lambda strip: strip.page).items():
+        if len(on_page) >= MIN_COLUMNS:
+            lines = lines_of((run for strip in on_page for run in strip.runs), page)
+            runs.update(map(id, rated_header_runs(lines, wording)))
+            if any(len(line.segments) >= MIN_COLUMNS for line in lines):
+                runs.update(map(id, numeric_header_runs(lines_of(pages[page].runs, page))))
+    return {id(strip) for strip in strips if id(strip.run) in runs}
+
+
+def numbers_in_tables(strips: Sequence[MarginStrip], pages: Mapping[int, Page], grids: GridCache) -> set[int]:
+    """The ids of the strips that only look like page numbers: a figure, a row's number, or a year such as "31/32"."""
+    numbers = (strip for strip in strips if _is_plain_number(strip))
+    lines = group_by(numbers, lambda strip: (strip.page, strip.at_top, strip.row))
+    return {id(strip) for line in lines.values() for strip in _cells_among(line, pages, grids)}
+
+
+def _is_plain_number(strip: MarginStrip) -> bool:
+    """Whether a strip could be a page number, and has no word, tag or overlay to show whether it is one."""
+    if strip.rotation or strip.run.in_xobject or strip.is_tagged_content or any(map(str.isalpha, strip.text)):
+        return False
+    return bare_page_number(strip.text) is not None
+
+
+def _cells_among(numbers: Sequence[MarginStrip], pages: Mapping[int, Page], grids: GridCache) -> Iterator[MarginStrip]:
+    """Yield the numbers of one line that are a row of figures, are in a drawn table, or head columns of figures."""
+    page = pages[numbers[0].page]
+    may_be_years = numbers[0].at_top and any("/" in strip.text for strip in numbers)
+    header = set(map(id, numeric_header_runs(lines_of(page.runs, page.number)))) if may_be_years else set()
+    for strip in numbers:
+        is_drawn = _is_in_grid(strip, page, grids) and not are_in_banners([strip], pages)
+        if is_drawn or len(numbers) > MAX_PAGE_NUMBERS or id(strip.run) in header:
+            yield strip
+
+
+def _is_in_grid(strip: MarginStrip, page: Page, grids: GridCache) -> bool:
+    around = (grid for grid in grids.on(page)[0] if grid.box.contains(strip.box.mid_x, strip.box.mid_y))
+    return any(map(could_be_table, around))
