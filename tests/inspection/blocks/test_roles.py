@@ -144,11 +144,19 @@ def test_a_block_that_cannot_head_an_item_shows_why() -> None:
     assert "score     vetoed as an item heading, because it is a label that several items have" in explained
 
 
-def test_the_objection_to_a_verb_is_printed(tmp_path: Path) -> None:
+@pytest.mark.parametrize(
+    ("sentence", "name"),
+    [
+        ("Members agreed that it was a pity.", "Objection.OPINION"),
+        ("Members adopted a cautious tone.", "Rule.ACT_OF_MEETING"),
+        ("The Council agreed to mend it.", "Rule.SAYS_WHAT"),
+    ],
+)
+def test_the_rule_or_objection_for_a_verb_is_printed(tmp_path: Path, sentence: str, name: str) -> None:
     path = tmp_path / "minutes.md"
     opening = "# Minutes of Elmstow Council\n\n12 May 2031\n\nPresent: Cllr Ash, Cllr Elm\n\n## 1. Pier\n\n"
-    path.write_text(f"{opening}It is shut. Members agreed that it was a pity.\n")
-    assert "Objection.OPINION" in inspect(path, "--block", "a pity").stdout
+    path.write_text(f"{opening}It is shut. {sentence}\n")
+    assert name in inspect(path, "--block", "is shut").stdout
 
 
 def test_a_rejected_start_is_listed_with_its_rule_and_score(tmp_path: Path) -> None:

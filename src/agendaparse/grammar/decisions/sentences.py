@@ -4,7 +4,6 @@ The evidence is a verb of deciding in a main clause (`predicates`), and each rea
 """
 
 from collections.abc import Callable, Iterator
-from enum import Enum, IntEnum
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -16,6 +15,7 @@ from agendaparse.grammar.decisions.paragraph_kinds import is_operative
 from agendaparse.grammar.decisions.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
 from agendaparse.grammar.decisions.refusals import may_refuse, mentions_request, refusal_as_approval
 from agendaparse.grammar.decisions.sole_decider import SoleDecider
+from agendaparse.grammar.decisions.verdicts import Evidence, Objection, Rule, Verdict
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, PRESIDER
@@ -218,36 +218,7 @@ _SMALL_COUNCILS = frozenset({"parish", "town", "community"})
 _TIERS = _SMALL_COUNCILS | {"district", "borough", "county"}
 
 
-class Evidence(IntEnum):
-    """How clearly a sentence records a decision."""
-
-    DOUBTFUL = 1
-    NOTING = 2  # "The report was noted"
-    SIGNING = 3  # "The minutes were signed", which counts if nothing else approves them
-    ASSENT = 4  # "This was agreed", which refers to the text before it
-    DECISION = 5
-
-
-class Objection(Enum):
-    """Why a verb of deciding records no decision. The first five are named after the status of its predicate."""
-
-    DENIED = "is denied"
-    CONDITIONAL = "is only supposed"
-    EARLIER = "happened before this meeting"
-    REPORTED = "is in reported speech"
-    SUBORDINATE = "is not in a main clause"
-    NOT_A_STATEMENT = "is in a question, a proposal, a label or a noun phrase"
-    OTHER_AGENT = "is not said to be the act of this meeting"
-    NOTIFIED = "is news of another authority's decision"
-    OPINION = "introduces an opinion"
-    VOTE_ONLY = "only reports a vote"
-    NO_OBJECT = "does not say what was decided"
-    NOT_BUSINESS = "does not dispose of any business"
-
-
-Verdict = Evidence | Objection
-
-_ON_MINUTES = {"confirm": Evidence.DECISION, "sign": Evidence.SIGNING}  # of anything else they decide nothing
+_ON_MINUTES = {"confirm": Rule.CONFIRMED_MINUTES, "sign": Rule.SIGNED}  # of anything else they decide nothing
 
 
 class DecisionSentence(NamedTuple):
@@ -339,7 +310,8 @@ def find_decision_sentences(text: str, context: ItemContext) -> Iterator[Decisio
     if not has_deciding_verb(text):
         return
     for start, sentence in statements(text):
-        found = [verdict for _, verdict in _verdicts(text, start, sentence, context) if isinstance(verdict, Evidence)]
+        verdicts = _verdicts(text, start, sentence, context)
+        found = [verdict.evidence for _, verdict in verdicts if isinstance(verdict, Rule)]
         if found:
             label = _UNPARSED_LABEL.match(sentence)
             yield DecisionSentence(start + (label.end() if label else 0), start + len(sentence), max(found))
@@ -351,7 +323,7 @@ def has_deciding_verb(text: str) -> bool:
 
 
 def judge_verbs(text: str, context: ItemContext) -> Iterator[tuple[str, Verdict]]:
-    """Yield each verb of deciding in a paragraph, with the evidence that it gives or the objection.
+    """Yield each verb of deciding in a paragraph, with the rule that accepts it or the objection.
 
     The verb is as printed, except that a refusal or a choice is judged as an approval.
     """
@@ -369,14 +341,14 @@ def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Ite
         verdict = _evidence(predicate, reworded, context)
         if reworded != sentence and _SOME_MEMBERS.search(predicate.subject):  # "Four members did not agree to it"
             verdict = Objection.OTHER_AGENT
-        if isinstance(verdict, Evidence) and (
+        if isinstance(verdict, Rule) and (
             _is_elsewhere(predicate, reworded, before)
             or _is_speakers_own(predicate, before, context)
             or _is_opposition_of_others(predicate, before, context)
             or context.is_subordinate(predicate.body or "")
             or (reworded != sentence and _may_be_reported_refusal(predicate, before, context))
         ):
-            verdict = Evidence.DOUBTFUL
+            verdict = Rule.MAY_BE_OTHERS
         yield reworded[predicate.start : predicate.end], verdict
 
 
@@ -490,7 +462,7 @@ def proposes(sentence: str) -> bool:
 def is_remark(text: str) -> bool:
     """Return whether a text reports what somebody said, asked or thought, and nothing in it may record a decision."""
     verdicts = {verdict for _, verdict in judge_verbs(text, ItemContext())}
-    if any(isinstance(verdict, Evidence) for verdict in verdicts) or is_operative(text):
+    if any(isinstance(verdict, Rule) for verdict in verdicts) or is_operative(text):
         return False
     return Objection.OPINION in verdicts or _REMARK.search(text) is not None
 
@@ -521,13 +493,13 @@ def _evidence(predicate: Predicate, sentence: str, context: ItemContext) -> Verd
         return Objection.NOT_A_STATEMENT
     if predicate.status != "stated":
         is_assent = _is_embedded_assent(predicate, sentence) and _is_ours(predicate, context)
-        return Evidence.DECISION if is_assent else Objection[predicate.status.upper()]
+        return Rule.EMBEDDED_ASSENT if is_assent else Objection[predicate.status.upper()]
     if predicate.verb in ("agree", "approve", "accept", "confirm", "sign", "authorise") and _TRUE_RECORD.search(
         sentence
     ):
         return _evidence_of_true_record(predicate, sentence, context)
     if predicate.verb == "carry":
-        return Evidence.ASSENT if _carries_worded_motion(predicate, sentence) else Objection.VOTE_ONLY
+        return Rule.CARRIED if _carries_worded_motion(predicate, sentence) else Objection.VOTE_ONLY
     if not _is_ours(predicate, context):
         return Objection.OTHER_AGENT
     if _is_notified(predicate, sentence, context):
@@ -548,8 +520,8 @@ def _evidence_of_true_record(predicate: Predicate, sentence: str, context: ItemC
     if predicate.form == "fragment" and not _names_minutes(f"{context.title} {sentence}"):  # above a line to sign on
         return Objection.NOT_A_STATEMENT
     if predicate.verb == "sign":
-        return Evidence.SIGNING
-    return Evidence.DECISION if _is_ours(predicate, context) else Evidence.DOUBTFUL
+        return Rule.SIGNED
+    return Rule.TRUE_RECORD if _is_ours(predicate, context) else Rule.TRUE_RECORD_OF_OTHERS
 
 
 def _carries_worded_motion(predicate: Predicate, sentence: str) -> bool:
@@ -616,36 +588,36 @@ def _evidence_of_complement(predicate: Predicate) -> Verdict:
     kind, text = _complement(predicate)
     if kind == "none":
         if predicate.rest.rstrip("-– ").endswith(":"):
-            return Objection.VOTE_ONLY if predicate.verb == "vote" else Evidence.DECISION
-        return Evidence.ASSENT if predicate.verb == "agree" else Objection.NO_OBJECT
+            return Objection.VOTE_ONLY if predicate.verb == "vote" else Rule.STARTS_LIST
+        return Rule.BARE_ASSENT if predicate.verb == "agree" else Objection.NO_OBJECT
     is_phrase = kind is None and not text.startswith(("to ", "not "))
     if is_phrase and predicate.form == "fragment" and predicate.verb != "agree":
         return Objection.NO_OBJECT
     if is_phrase and predicate.verb == "resolve" and predicate.is_impersonal:
-        return Evidence.DOUBTFUL  # "it was resolved the next day"
+        return Rule.MAY_MEAN_SOLVED  # "it was resolved the next day"
     if predicate.verb == "decide" and text.startswith(("what ", "whether ")):  # it does not say what was decided
-        return Evidence.DOUBTFUL
+        return Rule.OPEN_QUESTION
     if (verdict := _evidence_of_view(predicate, kind, text)) is not None:
         return verdict
     if predicate.verb == "vote" and not text.startswith(("to ", "not to ")):
         return (
-            Evidence.DECISION
+            Rule.VOTED_ON_BUSINESS
             if _FOR_BUSINESS.search(text) and not has_digits(predicate.subject)
             else Objection.VOTE_ONLY
         )
-    return Evidence.DECISION
+    return Rule.SAYS_WHAT
 
 
 def _evidence_of_view(predicate: Predicate, kind: str | None, text: str) -> Verdict | None:
     """Judge a complement that is worded as a view; None for any other."""
     if kind == "view":
-        return Evidence.DECISION if "recommendation" in text or "propos" in text else Objection.OPINION
+        return Rule.VIEW_OF_PROPOSAL if "recommendation" in text or "propos" in text else Objection.OPINION
     if kind == "clause" and predicate.verb != "resolve" and _is_view(text):
         if predicate.is_impersonal and _INTENTION.search(
             _SPECULATION.sub("", _APPRAISED.sub("", text))
         ):  # nearly a formula
-            return Evidence.DECISION
-        return Evidence.DOUBTFUL if predicate.verb == "decide" else Objection.OPINION
+            return Rule.INTENTION
+        return Rule.DECIDED_VIEW if predicate.verb == "decide" else Objection.OPINION
     is_praise = predicate.verb == "agree" and not text.startswith("to ") and _PRAISE.search(text.partition(",")[0])
     return Objection.OPINION if is_praise else None
 
@@ -658,13 +630,13 @@ def _evidence_of_object(predicate: Predicate, context: ItemContext) -> Verdict:
     if _acts_on(predicate, _NOT_BUSINESS.match) or (predicate.verb == "accept" and "apolog" in context.title.lower()):
         return Objection.NOT_BUSINESS
     if predicate.verb == "note":
-        return Evidence.NOTING if _notes_business(predicate, context) else Objection.NOT_BUSINESS
+        return Rule.NOTED if _notes_business(predicate, context) else Objection.NOT_BUSINESS
     if predicate.verb in _APPOINT and kind != "clause" and _OFFICE.search(text.partition(",")[0]):
-        return Evidence.DECISION if predicate.verb != "confirm" or text.startswith("as ") else Objection.NOT_BUSINESS
+        return Rule.APPOINTMENT if predicate.verb != "confirm" or text.startswith("as ") else Objection.NOT_BUSINESS
     if predicate.verb in _ON_MINUTES:
         return _ON_MINUTES[predicate.verb] if _acts_on(predicate, _MINUTES.match) else Objection.NOT_BUSINESS
     if predicate.verb == "uphold":  # without an agent, it is mostly news of an inspector's decision
-        return Evidence.DECISION if predicate.agent is not None else Objection.OTHER_AGENT
+        return Rule.UPHELD if predicate.agent is not None else Objection.OTHER_AGENT
     return _evidence_of_comment(predicate) if predicate.verb in _COMMENT else _evidence_of_act(predicate, context)
 
 
@@ -674,7 +646,7 @@ def _evidence_of_comment(predicate: Predicate) -> Verdict:
     is_comment = _acts_on(predicate, _IS_BUSINESS.match) or _complement(predicate)[1].startswith(
         ("approval", "refusal", "to ")
     )
-    return Evidence.DECISION if is_comment else Objection.NOT_BUSINESS
+    return Rule.COMMENT if is_comment else Objection.NOT_BUSINESS
 
 
 def _evidence_of_act(predicate: Predicate, context: ItemContext) -> Verdict:
@@ -682,15 +654,15 @@ def _evidence_of_act(predicate: Predicate, context: ItemContext) -> Verdict:
     if predicate.verb not in {"agree", "accept", "pass", *_DISPOSE, *_ACT, *_APPOINT}:
         return Objection.NOT_BUSINESS
     if _lacks_object(predicate):
-        return Evidence.ASSENT if predicate.verb in {"agree", "accept", "adopt", *_DISPOSE} else Objection.NO_OBJECT
+        return Rule.BARE_ASSENT if predicate.verb in {"agree", "accept", "adopt", *_DISPOSE} else Objection.NO_OBJECT
     if _acts_on_business(predicate, context):
-        return Evidence.DECISION
+        return Rule.ACTS_ON_BUSINESS
     if predicate.verb in ("accept", "pass"):
         return Objection.NOT_BUSINESS
     if predicate.agent is not None or (predicate.form == "passive" and predicate.verb in {"agree", *_DISPOSE}):
-        return Evidence.DECISION
+        return Rule.ACT_OF_MEETING
     is_likely = predicate.verb in {"adopt", *_DISPOSE} and not has_open_bracket(predicate.subject)
-    return Evidence.DOUBTFUL if is_likely else Objection.NOT_BUSINESS
+    return Rule.UNKNOWN_OBJECT if is_likely else Objection.NOT_BUSINESS
 
 
 def _object_follows(predicate: Predicate) -> bool:

@@ -14,7 +14,8 @@ from agendaparse.extractors.rag_tables.label import cell_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.decisions.cues import opening_cue
-from agendaparse.grammar.decisions.sentences import Objection, Verdict, judge_verbs
+from agendaparse.grammar.decisions.sentences import judge_verbs
+from agendaparse.grammar.decisions.verdicts import Objection, Verdict
 from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_lines import Feature, Labelled, line_features
 from agendaparse.grammar.paper_marks import marks_in
@@ -360,7 +361,7 @@ def _reason(explained: ExplainedBlock) -> str:
 def _describe_verdict(verb: str, verdict: Verdict) -> str:
     if isinstance(verdict, Objection):
         return f"{verb!r} is no decision, because it {verdict.value} ({verdict})"
-    return f"{verb!r} may record a decision (Evidence.{verdict.name})"
+    return f"{verb!r} may record a decision, because it {verdict.reason} ({verdict}, Evidence.{verdict.evidence.name})"
 
 
 def _kind(block: Block) -> str:

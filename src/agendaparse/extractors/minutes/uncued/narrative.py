@@ -24,13 +24,13 @@ from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.decisions.cues import Cue
 from agendaparse.grammar.decisions.predicates import has_past_form
 from agendaparse.grammar.decisions.sentences import (
-    Evidence,
     ItemContext,
     find_decision_sentences,
     has_deciding_verb,
     names_business,
     proposes,
 )
+from agendaparse.grammar.decisions.verdicts import Evidence
 from agendaparse.grammar.sentences import is_finished, is_unfinished, refers_below
 
 _FIGURES = regex.compile(r"\d+")

@@ -20,14 +20,13 @@ from agendaparse.grammar.decisions.paragraph_kinds import (
 )
 from agendaparse.grammar.decisions.predicates import find_predicates, has_past_form
 from agendaparse.grammar.decisions.sentences import (
-    Evidence,
     ItemContext,
-    Objection,
     find_decision_sentences,
     judge_verbs,
     names_business,
     statements,
 )
+from agendaparse.grammar.decisions.verdicts import Evidence, Objection, Rule
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.names.attendees import surname
@@ -258,7 +257,8 @@ def _agreements(text: str, item: MinuteItem, context: ItemContext) -> Iterator[s
         if not _AGREED.search(sentence) or not names_business(sentence) or is_conduct_of_debate(sentence):
             continue
         is_held = any(key_of(resolution.text)[:COMPARED_CHARS] in key_of(sentence) for resolution in item.resolutions)
-        verdicts = {verdict for _, verdict in judge_verbs(sentence, context)}
+        judged = (verdict for _, verdict in judge_verbs(sentence, context))
+        verdicts = {verdict.evidence if isinstance(verdict, Rule) else verdict for verdict in judged}
         is_motion = bool(item.motions) and (has_move(sentence) or (has_outcomes and verdicts == {Evidence.ASSENT}))
         if not (is_held or is_motion or _is_news(sentence, context)) and verdicts.isdisjoint(_NOT_DECIDED_HERE):
             yield sentence
