@@ -104,9 +104,7 @@ def test_the_decisions_of_this_meeting_are_not_a_log():
     "text",
     [
         "Parks\t250\tMay\nPier\t400\tJune\nQuay\t90\tJuly",
-        known_limit(
-            "Service | Cost\nParks | 250\nPier | 400", reason="Two columns with one bar between them stay paragraphs."
-        ),
+        "Service | Cost\nParks | 250\nPier | 400",
         known_limit(
             "Ref Action Lead Status\nH1 Dredge the dock Clerk Red\nH2 Mend the pier Warden Green",
             reason="Columns that only one space separates stay paragraphs.",

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.tables.headers import is_usual_header
-from agendaparse.grammar.tables.status import STATUS_SYMBOLS, rag_grade
+from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.grammar.tables.typed_plans import end_of_plan
 from agendaparse.limits import check_table_size
 from agendaparse.utils.grouping import group_consecutive, join_consecutive
@@ -77,25 +77,6 @@ def _is_rated(rows: Sequence[Sequence[str]]) -> bool:
     return any(all(len(text) > 1 and rag_grade(text) for text in column) for column in zip(*rows, strict=True))
 
 
-def find_bar_tables(lines: Sequence[str]) -> Iterator[TabTable]:
-    """The tables that have a bar in place of each tab, under a usual header: "Payee | Details | Amount"."""
-    barred = (at for at, line in enumerate(lines) if " | " in line and not _NOT_A_ROW.match(line))
-    for group in group_consecutive(barred, lambda group, at: at == group[-1] + 1):
-        rows = [[cell.strip() for cell in lines[at].split("|")] for at in group]
-        width = len(rows[0])
-        if len(rows) < 2 or any(len(row) != width for row in rows):
-            continue
-        if (width >= MIN_COLUMNS and _is_header(rows[0])) or _heads_symbols(rows):
-            check_table_size(width * len(rows))
-            yield TabTable(range(group[0], group[-1] + 1), rows)
-
-
-def _heads_symbols(rows: Sequence[Sequence[str]]) -> bool:
-    """Whether the last column has a usual header and ticks or the like, which make even two columns a table."""
-    header, *cells = (row[-1] for row in rows)
-    return is_usual_header(header) and 2 * sum(cell in STATUS_SYMBOLS for cell in cells) > len(cells)
-
-
 def is_header_line(line: str) -> bool:
     """Whether a line has the usual names of columns between its tabs."""
     return _is_header(_cells(line))
@@ -137,7 +118,7 @@ def _continues_table(lines: Sequence[str], rows: Sequence[int], at: int) -> bool
         return False
     headings = [text for text in (_cells(line)[0] for line in between) if parse_label(text) is None]
     are_short = all(len(text.split()) <= MAX_GROUP_WORDS and not text.endswith(".") for text in headings)
-    has_columns = MIN_COLUMNS < width >= len(cells) or _may_be_header(_cells(lines[rows[0]]))
+    has_columns = MIN_COLUMNS < width >= len(cells) or may_name_columns(_cells(lines[rows[0]]))
     return len(headings) <= MAX_GROUP_ROWS and are_short and has_columns
 
 
@@ -165,21 +146,21 @@ def _starts_header(lines: Sequence[str], at: int, width: int) -> bool:
     return _is_header(cells) and (len(cells) != width or width > MIN_COLUMNS)
 
 
-def _may_be_header(cells: Sequence[str]) -> bool:
+def may_name_columns(cells: Sequence[str]) -> bool:
     """Whether a row names columns, and has no number, amount, sentence or label of a field."""
     names = [cell for cell in cells if not _LABEL_CELL.fullmatch(cell)]
     return len(names) > 1 and not any(len(cell) > MAX_HEADER_CHARS or _NOT_A_HEADER.search(cell) for cell in cells)
 
 
 def _is_header(cells: Sequence[str]) -> bool:
-    return _may_be_header(cells) and sum(map(is_usual_header, cells)) >= MIN_USUAL_HEADERS
+    return may_name_columns(cells) and sum(map(is_usual_header, cells)) >= MIN_USUAL_HEADERS
 
 
 def _has_header(rows: Sequence[Sequence[str]]) -> bool:
     """Whether the top rows name the columns, with one tab for each. A typist repeats a tab to reach a stop."""
     width = max(map(len, rows))
     header = rows[:2] if len(rows) > 1 and _is_header(rows[1]) else rows[:1]
-    if not (_is_header(header[-1]) or (len(rows) > 1 and width >= MIN_COLUMNS and _may_be_header(rows[0]))):
+    if not (_is_header(header[-1]) or (len(rows) > 1 and width >= MIN_COLUMNS and may_name_columns(rows[0]))):
         return False
     named = {0, *(column for row in header for column, cell in enumerate(row) if cell)}
     return len(named) == width or (len(rows) > 2 and all(len(row) == width for row in rows))

@@ -22,6 +22,7 @@ from agendaparse.grammar.tables.links import with_table_links_apart
 from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.limits import check_table_size
 from agendaparse.readers.alignment import set_source_lines
+from agendaparse.readers.bar_tables import find_bar_tables
 from agendaparse.readers.cell_separators import with_tabs_restored
 from agendaparse.readers.furniture import separate_furniture
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
@@ -207,6 +208,10 @@ def _unmarked_tables(lines: Sequence[str]) -> tuple[dict[int, tuple[str, TabTabl
             tables.setdefault(typed.lines.start, ("typed", TabTable(typed.lines, rows)))
         else:
             listed.update(map(min, typed.rows), [typed.lines.stop])
+    taken = listed.union(*(table.lines for _, table in tables.values()))
+    for barred in find_bar_tables(lines):
+        if taken.isdisjoint(barred.lines):
+            tables[barred.lines.start] = ("typed" if barred.has_header else "tabs", TabTable(barred.lines, barred.rows))
     return tables, listed
 
 

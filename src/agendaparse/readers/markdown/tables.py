@@ -42,7 +42,7 @@ _LOWER_CASE_WORD = regex.compile(r"\p{Ll}+(?:[ ,.]|$)")
 
 def borderless_end(lines: Sequence[str], at: int) -> int:
     """The end of a pipe table without outer bars. Its rows may be wrapped, with empty lines between them."""
-    if (at and lines[at - 1].strip()) or not lines[at].strip():
+    if (at and lines[at - 1].strip()) or not _PIPE.search(lines[at]):
         return at  # such a table starts after an empty line
     end = at
     ruled = 0
