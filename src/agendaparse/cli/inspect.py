@@ -41,6 +41,9 @@ def inspect(
     block: Annotated[
         str | None, typer.Option("--block", metavar="N|WORDS|FIELD", help="Explain how one block was parsed.")
     ] = None,
+    table: Annotated[
+        str | None, typer.Option("--table", metavar="WORDS", help="Explain how one table was found and headed.")
+    ] = None,
     password: PasswordOption = None,
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
@@ -60,6 +63,7 @@ def inspect(
       agendaparse inspect pack.pdf --page 7 --roles --text
       agendaparse inspect pack.pdf --block "apologies for absence"      how was this text parsed?
       agendaparse inspect pack.pdf --block "minutes[0].concluded"       where did this value come from?
+      agendaparse inspect pack.pdf --table "general fund"               why has this table this header?
     """  # noqa: D301 (click needs the \b character itself)
     from agendaparse.pipeline.profile import using_profile
 
@@ -67,13 +71,16 @@ def inspect(
         from agendaparse.document.reprint import as_printed
         from agendaparse.inspection.blocks.roles import Roles, role_marks
         from agendaparse.inspection.picture import COLOURS, draw_page, page_marks, page_text
+        from agendaparse.inspection.tables import explain_table
         from agendaparse.pipeline.layout import lay_out_pack
         from agendaparse.readers import FORMS, read
         from agendaparse.readers.source import open_source
 
+        if block is not None and table is not None:
+            raise UsageError("--block and --table cannot be used together.", remedy="Give one of them.")
         source = open_source(sys.stdin.buffer if file == "-" else file)
         document = read(source, password=password, engine=engine, ocr="auto" if ocr is None else ocr, form=input_format)
-        as_text = text or block is not None
+        as_text = text or block is not None or table is not None
         if not as_text and document.media_type != FORMS["pdf"]:
             raise UsageError(
                 f"Only PDFs can be drawn, and this was read as {document.media_type}.",
@@ -85,6 +92,8 @@ def inspect(
         layout = lay_out_pack(document)
         if block is not None:
             typer.echo(escape_controls(Roles(layout).explain(page if number else None, block)))
+        elif table is not None:
+            typer.echo(escape_controls(explain_table(layout, page and number, table)))
         elif as_text and roles:
             typer.echo(escape_controls(Roles(layout).text(number)))
         elif as_text:

@@ -14,6 +14,7 @@ from agendaparse.document.blocks import (
     Item,
     Line,
     Segment,
+    Step,
     Table,
     TableHeader,
 )
@@ -53,6 +54,7 @@ __all__ = [
     "Shape",
     "SourceLine",
     "Spans",
+    "Step",
     "Style",
     "Table",
     "TableHeader",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, fields, replace
 from functools import cached_property, lru_cache
 from operator import attrgetter
@@ -336,6 +336,13 @@ class Cell:
 Given = Literal["start", "continuation"]
 
 
+class Step(NamedTuple):
+    """Something that layout decided about a table, for `inspect --table`: the function that did so, and why."""
+
+    rule: Callable[..., object]
+    reason: str
+
+
 class TableHeader(NamedTuple):
     """The top of a table.
 
@@ -343,11 +350,13 @@ class TableHeader(NamedTuple):
         captions: The captions, which span the whole table.
         columns: The header of each column, with its levels joined; empty for a column without one.
         rows: The number of rows that they take.
+        steps: The rules that decided that number.
     """
 
     captions: tuple[str, ...]
     columns: tuple[str, ...]
     rows: int
+    steps: tuple[Step, ...] = ()
 
 
 @dataclass(eq=False)
@@ -362,6 +371,7 @@ class Table:
         box: Its bounding box on its first page.
         given: For a table that another library read, whether it continues the one before without a header; else None.
         column_rules: Where its upright rules are on its first page, if they close it on both sides; else empty.
+        steps: What found it, and each join, split and repair since.
         header: Its header, once `header_of` in layout has decided it. A changed copy of the table starts without one.
     """
 
@@ -372,7 +382,13 @@ class Table:
     box: Box | None = None
     given: Given | None = None
     column_rules: tuple[float, ...] = ()
+    steps: tuple[Step, ...] = field(default=(), repr=False)
     header: TableHeader | None = field(default=None, init=False, repr=False)
+
+    def note(self, rule: Callable[..., object], reason: str) -> Table:
+        """Add a step to a table that has just been made or copied, and return the table."""
+        self.steps += (Step(rule, reason),)
+        return self
 
     @cached_property
     def rows(self) -> list[list[Cell]]:

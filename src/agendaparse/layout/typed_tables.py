@@ -24,6 +24,8 @@ INDENT_PT = 5.0  # for which the text of a line gets one space
 MAX_INDENT_CHARS = 200
 MAX_WRAP_GAP = 1.0  # line heights between two lines of one cell
 
+_FOUND_BY_WORDS = "typed as lines, in which grammar/tables/typed.py found statuses or dates"
+
 
 class TypedTableFinder:
     """Finds the typed tables of each page in turn. One that ends a page may continue without its header."""
@@ -196,7 +198,8 @@ def _table_of_lines(typed: TypedTable, lines: Sequence[Line]) -> Table:
             blocks = [make_block(own)] if own else []
             cells.append(Cell(number, column, blocks, colspan=colspan, header=row is header, page=page, box=box))
     box = Box.around([lines[index].box for row in rows for index in row])
-    return Table(cells, "aligned" if typed.has_header else LISTED, ruled=False, pages=(page,), box=box)
+    table = Table(cells, "aligned" if typed.has_header else LISTED, ruled=False, pages=(page,), box=box)
+    return table.note(_table_of_lines, _FOUND_BY_WORDS)
 
 
 def _split_line(line: Line, texts: Sequence[str]) -> dict[int, Line]:
@@ -236,4 +239,5 @@ def _table_of_blocks(typed: TypedTable, blocks: Sequence[Block]) -> Table:
         for column, text in enumerate(texts):
             own = [block.excerpt(text)] if text else []
             cells.append(Cell(number, column, own, colspan=colspan, header=is_header, page=block.first_page))
-    return Table(cells, "source" if typed.has_header else LISTED, ruled=False, pages=blocks[typed.lines.start].pages)
+    table = Table(cells, "source" if typed.has_header else LISTED, ruled=False, pages=blocks[typed.lines.start].pages)
+    return table.note(_table_of_blocks, _FOUND_BY_WORDS)

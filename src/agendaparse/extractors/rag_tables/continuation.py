@@ -8,7 +8,7 @@ from itertools import accumulate, pairwise
 from agendaparse.document import Block, Cell, Item, Table, TableHeader
 from agendaparse.extractors.rag_tables.cell_status import CellStatus, read_cell
 from agendaparse.extractors.rag_tables.legend import Key
-from agendaparse.extractors.rag_tables.rows import find_header, names_columns
+from agendaparse.extractors.rag_tables.rows import names_columns, rag_header
 from agendaparse.extractors.rag_tables.sections import slice_rows
 from agendaparse.grammar.continued import CONTINUED
 from agendaparse.grammar.tables.stated import stated_status
@@ -56,7 +56,7 @@ class TableParts:
             if len(table.rows) == 1:
                 return True  # the caption again, tagged as a table of its own
             table = slice_rows(table, 1, len(table.rows))
-        header = find_header(table)
+        header = rag_header(table)
         if top := self._rows_above_header(table, header):
             self._add_part(slice_rows(table, 0, top), range(table.width), [group.text] if group else [], skipped=0)
             self._add_part(table, self._columns_by_header(header), [], skipped=header.rows)

@@ -66,8 +66,11 @@ def _is_status_value(cell: Cell, row: Sequence[Cell]) -> bool:
     return not cell.bold and cell.fill is None and fold(cell.text) in ("in progress", "not started", "no update")
 
 
-def find_header(table: Table) -> TableHeader:
-    """The table's header, which may start below title rows and may have a second level that is not emphasised."""
+def rag_header(table: Table) -> TableHeader:
+    """The header that layout decided, moved below title rows or extended by a plain second level.
+
+    A RAG table needs more than layout's rules because it may have no figures, so only its words show where rows start.
+    """
     header = header_of(table)
     if _has_banner(table):
         banner = " ".join(cell.text for cell in table.rows[0])
@@ -245,7 +248,10 @@ def _take_first_group(header: TableHeader, rows: Sequence[BodyRow]) -> TableHead
 
 
 def repeats_header(cells: dict[int, Cell], header: TableHeader) -> bool:
-    """Whether a row is the header, or one level of it, printed again."""
+    """Whether a row is the header, or one level of it, printed again.
+
+    Most names are enough here, because a RAG table may put each theme's name or period into its repeated header.
+    """
     texts = {column: cell.text for column, cell in cells.items() if cell.text}
     repeated = sum(f" {text} " in f" {header.columns[column]} " for column, text in texts.items())
     return 2 * repeated > max(2, len(texts))

@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import islice
 
 from agendaparse.document import Cell, Table, TableHeader
-from agendaparse.extractors.rag_tables.rows import find_header, names_columns, repeats_header
+from agendaparse.extractors.rag_tables.rows import names_columns, rag_header, repeats_header
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 
@@ -22,7 +22,7 @@ def split_at_new_headers(table: Table) -> list[Table]:
     for number, row in enumerate(table.rows):
         if number < start + MIN_ROWS or not _is_rag_header(row):
             continue
-        header = header or find_header(slice_rows(table, start, len(table.rows)))
+        header = header or rag_header(slice_rows(table, start, len(table.rows)))
         if number > start + header.rows and not _is_repeat(row, header) and not _heads_details(table, number):
             sections.append(slice_rows(table, start, number))
             start = number

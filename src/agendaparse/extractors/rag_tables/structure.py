@@ -23,9 +23,9 @@ from agendaparse.extractors.rag_tables.reshape import (
     with_status,
 )
 from agendaparse.extractors.rag_tables.rows import (
-    find_header,
     merge_spanned_rows,
     plain_header,
+    rag_header,
     read_body,
     resolve_partial_rows,
 )
@@ -110,7 +110,7 @@ def _read(table: Table, key: Key) -> RagStructure | Objection:
     if is_chart(table):
         return Objection.CHART
     table = transposed(table) or table
-    header = find_header(table)
+    header = rag_header(table)
     header, rows = read_body(table, header if any(header.columns) else plain_header(table, header))
     header, rows = reshaped(header, with_latest_periods(header, rows) or rows)
     found = structure_of_rows(header, rows, key)
@@ -139,7 +139,7 @@ def _list_structure(table: Table, key: Key) -> RagStructure | Objection:
 
 def structure_with_status(table: Table, status: str, key: Key) -> RagStructure | None:
     """The structure of a table of measures, actions or risks whose heading gives them all one status."""
-    header, rows = read_body(table, find_header(table))
+    header, rows = read_body(table, rag_header(table))
     header, rows = with_status(header, rows, [status] * len(rows))
     found = structure_of_rows(header, rows, replace(key, status_headers=frozenset({ADDED_STATUS})))
     return found if isinstance(found, RagStructure) and "title" in map(column_role, header.columns) else None

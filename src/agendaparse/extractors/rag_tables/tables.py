@@ -9,7 +9,7 @@ from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status, with_insets_last
 from agendaparse.extractors.rag_tables.legend import Key, key_strip
 from agendaparse.extractors.rag_tables.objections import Objection, is_one_scale
-from agendaparse.extractors.rag_tables.rows import find_header, names_columns
+from agendaparse.extractors.rag_tables.rows import names_columns, rag_header
 from agendaparse.extractors.rag_tables.sections import split_at_key, split_at_new_headers
 from agendaparse.extractors.rag_tables.status_counts import Totals, read_totals
 from agendaparse.extractors.rag_tables.structure import (
@@ -150,7 +150,7 @@ def find_tables(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> l
         for group, table in zip(candidates, joined, strict=True)
     ]
     by_header = {
-        find_header(group.table).columns: structure
+        rag_header(group.table).columns: structure
         for group, whole in zip(candidates, wholes, strict=True)
         if (structure := whole if isinstance(whole, RagStructure) else group.structure)
     }
@@ -190,10 +190,10 @@ def _rate_by_headings(candidates: Sequence[_TableGroup], key: Key) -> None:
     stated = [(group, _status_above(group)) for group in candidates if group.structure is None]
     if not _headings_rate({status for _, status in stated}):
         return
-    series = Counter(find_header(group.table).columns for group, status in stated if status)
+    series = Counter(rag_header(group.table).columns for group, status in stated if status)
     previous = ""
     for group, status in stated:
-        header = find_header(group.table)
+        header = rag_header(group.table)
         is_continued = not group.between and not header.captions and header.columns in series
         previous = status or (previous if is_continued else "")
         if previous or series[header.columns] > 1:
@@ -219,7 +219,7 @@ def _read_like_neighbour(
     table: Table, by_header: Mapping[tuple[str, ...], RagStructure], key: Key
 ) -> RagStructure | None:
     """Read a table that shows too little by itself ("In progress" in every row), if a RAG table has its headers."""
-    neighbour = by_header.get(find_header(table).columns) if by_header else None
+    neighbour = by_header.get(rag_header(table).columns) if by_header else None
     if neighbour is None or neighbour.status is None or not (header := neighbour.status.header):
         return None
     structure = read_structure(table, replace(key, status_headers=frozenset({header})))
@@ -281,13 +281,13 @@ def _with_tables_split(items: Sequence[Item]) -> Iterator[tuple[int, Item]]:
 def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:
     """Collect later parts for a RAG table, and for a header with a status column whose rows may all follow."""
     if structure is not None:
-        header = find_header(table)
+        header = rag_header(table)
         return TableParts(table, header, _printed_column(structure.main_rating, header.columns), key)
     headers = (cell for row in table.rows[:3] if len(row) > 1 and names_columns(row) for cell in row)
     status = next((cell.column for cell in headers if column_role(cell.text) == "status"), None)
     if status is None and has_stated_status(table):
         status = table.width
-    return TableParts(table, find_header(table), status, key) if status is not None else None
+    return TableParts(table, rag_header(table), status, key) if status is not None else None
 
 
 def _printed_column(column: RagColumn, headers: Sequence[str]) -> int:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Item, Table
-from agendaparse.extractors.rag_tables.rows import find_header
+from agendaparse.extractors.rag_tables.rows import rag_header
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.layout.page_breaks import on_later_page
 from agendaparse.layout.tables.cut_rows import moved
@@ -46,8 +46,8 @@ def _side_by_side(left: Table, right: Table) -> Table | None:
     down = len(left.rows) - len(right.rows)
     texts = {(cell.row - down, cell.column): cell.text for cell in left.cells}
     repeated = min((c.column for c in right.cells if c.text != texts.get((c.row, c.column))), default=right.width)
-    names = [*filter(None, find_header(right).columns[repeated:])]
-    others = find_header(left)
+    names = [*filter(None, rag_header(right).columns[repeated:])]
+    others = rag_header(left)
     if not names or down >= others.rows or 2 * sum(name in others.columns for name in names) >= len(names):
         return None
     heights = {round(b - a) for a, b in pairwise(_tops(right)[1:])}

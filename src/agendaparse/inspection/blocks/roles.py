@@ -3,10 +3,10 @@
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import count, cycle, starmap
-from textwrap import fill, shorten
+from textwrap import shorten
 from typing import NamedTuple
 
-from agendaparse.document import Block, DocumentLayout, Role
+from agendaparse.document import Block, DocumentLayout, Role, Table
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
@@ -20,9 +20,9 @@ from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_lines import Feature, Labelled, line_features
 from agendaparse.grammar.paper_marks import marks_in
 from agendaparse.grammar.reports.headings import read_heading
-from agendaparse.grammar.text import words_in
 from agendaparse.inspection.blocks.features import describe_cue
 from agendaparse.inspection.blocks.fields import Fields
+from agendaparse.inspection.blocks.lines import LINE_WIDTH, labelled_line, spaced_words
 from agendaparse.inspection.blocks.paper_kinds import describe_paper
 from agendaparse.inspection.blocks.readings import describe_choice, describe_scores
 from agendaparse.inspection.blocks.tracing import number_blocks, number_of
@@ -38,7 +38,6 @@ from agendaparse.split.sources import rejected_starts
 from agendaparse.split.starts import Start, Veto
 from agendaparse.utils.grouping import group_by
 
-LINE_WIDTH = 110  # characters
 MAX_FIELDS = 2  # shown for each block in the listing of a page
 PALETTE = (
     "#1f6fb2", "#d95f02", "#1b9e77", "#7570b3", "#c71585", "#66a61e", "#8b5a2b", "#17a2b8", "#5f6368", "#b8860b",
@@ -80,6 +79,7 @@ class Roles:
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
         self._blocks = list(blocks_in(items))
+        self._tables = [item for item in items if isinstance(item, Table)]
         self._rag_roles = cell_roles(stitch(items, TABLE_WORDING)) if self._pack.rag_tables else {}
         scored = (candidate for _, outline in self._labelled.minutes for candidate in outline.scores.candidates)
         self._probabilities = {
@@ -128,9 +128,9 @@ class Roles:
         lines = []
         papers = self._papers(page)
         for paper in papers:
-            lines += [self._describe(paper), *(_wrapped("start", text) for text in _describe_start(paper))]
-        lines += [_wrapped("no start", text) for text in self._rejected_starts(page, papers)]
-        lines += [_wrapped("readings", text) for text in self._readings(papers)]
+            lines += [self._describe(paper), *(labelled_line("start", text) for text in _describe_start(paper))]
+        lines += [labelled_line("no start", text) for text in self._rejected_starts(page, papers)]
+        lines += [labelled_line("readings", text) for text in self._readings(papers)]
         for explained in self.on(page):
             role = explained.role
             block = explained.block
@@ -162,7 +162,7 @@ class Roles:
                 remedy="`--roles --text` lists the blocks of a page. Give whole words, in their order in one block.",
             )
         explained = found[0]
-        text = "\n".join(_wrapped(name, value) for name, value in self._details(explained))
+        text = "\n".join(labelled_line(name, value) for name, value in self._details(explained))
         others = ", ".join(map(self._place, found[1:8]))
         return f"{text}\nalso in   {others}" if others else text
 
@@ -177,7 +177,7 @@ class Roles:
         if query.isdecimal():
             number = int(query)
             return self.on(page or self._pdf_pages[0])[max(number - 1, 0) : number]
-        words = f" {' '.join(words_in(query.casefold()))} "
+        words = spaced_words(query)
         pages = [page] if page else self._pdf_pages
         blocks = [explained for number in pages for explained in self.on(number)]
         holding = [explained for explained in blocks if query in explained.fields]
@@ -185,15 +185,15 @@ class Roles:
             return sorted(holding, key=lambda explained: explained.fields.index(query))
         if "[" in query and (cited := [found for found in blocks if self._fields.cites(query, found.block)]):
             return cited  # a whole record, or a value that is not printed, such as a kind
-        return [
-            explained for explained in blocks if words in f" {' '.join(words_in(_text(explained.block).casefold()))} "
-        ]
+        return [explained for explained in blocks if words in spaced_words(_text(explained.block))]
 
     def _details(self, explained: ExplainedBlock) -> Iterator[tuple[str, str]]:
         block = explained.block
         yield "block", self._place(explained)
         yield "text", _text(block)
         yield "role", f"{explained.role.term}: {_reason(explained)}" if explained.role else "none (running text)"
+        if any(own is block for own in blocks_in(self._tables)):
+            yield "table", "it is in a table, which `--table` explains"
         yield from (("score", text) for text in self._score(block))
         yield from (("verb", text) for text in self._verbs(block))
         yield from (("field", field) for field in _collapsed(explained.fields) or [UNCLAIMED])
@@ -337,10 +337,6 @@ def role_marks(blocks: Sequence[ExplainedBlock]) -> tuple[list[Mark], dict[str, 
         if page == explained.page and box is not None
     ]
     return marks, colours | ({UNCLAIMED: "#d93025"} if UNCLAIMED in names else {})
-
-
-def _wrapped(name: str, text: str) -> str:
-    return fill(text, LINE_WIDTH, initial_indent=f"{name:<9} ", subsequent_indent=" " * 10)
 
 
 def _collapsed(fields: list[str]) -> list[str]:

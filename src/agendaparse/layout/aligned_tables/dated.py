@@ -110,6 +110,7 @@ def _table(header: ChunkRow, body: Sequence[ChunkRow]) -> FoundTable:
         cells.append(Cell(1, column, _entries(lines, pitch, leading), page=page, box=box))
     printed = [row.line for row in (header, *body)]
     table = Table(cells, "source", True, (page,), Box.around(line.box for line in printed))
+    table.note(find_dated_tables, "found by the dates above its columns")
     return FoundTable(table, [run for line in printed for run in line.runs])
 
 

@@ -83,6 +83,7 @@ def _find_tables(
             index += 1
             continue
         found.append(build_table(named, body, columns, wording))
+        found[-1].table.note(_find_tables, "found by the text that is aligned under a header")
         index += len(header) + len(body)
         width_at_foot = columns.count if index >= len(rows) - 1 else 0
     return found, width_at_foot

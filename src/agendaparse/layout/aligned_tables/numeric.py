@@ -98,6 +98,8 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     found = build_table(above[:header_lines], body, columns, rows=_line_ranges(body))
     found.table.method = "aligned"
     found.table.ruled = False
+    found.table.note(find_numeric_tables, "found by its aligned numbers")
+    found.table.note(_count_lines_above, f"took {header_lines} of the lines above the numbers for its first row")
     return found
 
 

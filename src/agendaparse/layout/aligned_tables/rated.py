@@ -67,6 +67,7 @@ class RatedTableFinder:
             if table is None:
                 index += 1
                 continue
+            table.table.note(RatedTableFinder.find, "found by the statuses under a header")
             found.append(table)
             index += len(printed) + len(body)
             if index >= len(rows) - 1:  # the heading of its next group may be left at the foot

@@ -1,14 +1,15 @@
 """Whether rows belong under the header above them.
 
-`header_fits` decides for two tables, whether a page's end, blank rows or tags separate them. `is_new_header` is its
-test of a header, which also finds one among the rows of a single table, such as the joined blocks of a sheet.
+`header_objection` decides for two tables, whether a page's end, blank rows or tags separate them. `is_new_header` is
+its test of a header, which also finds one among the rows of a single table, such as the joined blocks of a sheet.
 """
 
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import takewhile
 
-from agendaparse.document import Cell, Table
+from agendaparse.document import Cell, Step, Table
 from agendaparse.layout.tables.columns import is_figure, is_numeric, is_whole_amount
 from agendaparse.layout.tables.header_repairs import MIN_HEADERS, count_header_rows, count_repeated_rows
 from agendaparse.layout.wording import Wording
@@ -20,8 +21,8 @@ Row = Sequence[Cell]
 """The cells of a row that have text."""
 
 
-def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: bool) -> bool:
-    """Whether the rows of a table may stand under the header of the one before it.
+def header_objection(above: Table, below: Table, wording: Wording, *, same_columns: bool) -> Step | None:
+    """Why the rows of a table may not stand under the header of the one before it; None if they may.
 
     Args:
         above: The earlier table.
@@ -31,21 +32,38 @@ def header_fits(above: Table, below: Table, wording: Wording, *, same_columns: b
             "Price on request", so they must also look like a header.
     """
     if _starts_with_title_and_header(below) and not count_header_rows(above):
-        return False
+        return Step(_starts_with_title_and_header, "it has a title and a header, and the other has none")
     header, top = rows_above_figures(above), rows_above_figures(below)
     if header and count_repeated_rows(above, below):
-        return same_columns
+        return None if same_columns else Step(header_objection, "it has its own copy of the header")
     is_only_header = len(header) == len(above.rows)
     if len(top) == len(below.rows):  # without figures, only its style shows a header
         needs_header = count_header_rows(above) > 0 and not (count_header_rows(below) or is_bold_header(top[0]))
-        return same_columns or needs_header or are_units(top, wording)
+        fits = same_columns or needs_header or are_units(top, wording)
+        return None if fits else Step(header_objection, "it has no figures, and needs no header")
     figures = filled(below.rows[len(top)])
     if same_columns:
-        has_header = not is_only_header and is_new_header(top, figures, header, wording, starts_page=True)
-    else:
-        has_names = any(_are_above_most(_names(row, wording), figures) for row in top)
-        has_header = has_names or _has_header_of_numbers(below, above)
-    return not has_header and (is_only_header or not _has_other_scale(top, header, wording))
+        if not is_only_header and is_new_header(top, figures, header, wording, starts_page=True):
+            return Step(is_new_header, "it has another header")
+    elif any(_are_above_most(_names(row, wording), figures) for row in top):
+        return Step(header_objection, "it has names above its figures")
+    elif _has_header_of_numbers(below, above):
+        return Step(_has_header_of_numbers, "it has a header of numbers or dates")
+    if not is_only_header and _has_other_scale(top, header, wording):
+        return Step(_has_other_scale, "its figures have another scale")
+    return None
+
+
+def kept_apart(below: Table, objection: Step) -> Table:
+    """A copy of a table that records why it was not joined to the one before it."""
+    return replace(below).note(objection.rule, f"not joined to the table before it, because {objection.reason}")
+
+
+def with_part(above: Table, below: Table, cells: list[Cell], join: Step) -> Table:
+    """The table that two parts make, given all its cells. It keeps the steps of both."""
+    pages = tuple(dict.fromkeys((*above.pages, *below.pages)))
+    own = (step for step in below.steps if step not in above.steps)
+    return replace(above, cells=cells, pages=pages, steps=(*above.steps, join, *own))
 
 
 def is_new_header(

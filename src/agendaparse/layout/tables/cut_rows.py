@@ -5,7 +5,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.document import Block, Cell, Table
+from agendaparse.document import Block, Cell, Step, Table
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.page_breaks import continues_paragraph, join_blocks
@@ -32,7 +32,7 @@ def join_second_halves(table: Table, starts: set[int], is_status: Callable[[str]
     content = _RowContent(table, starts)
     cut = {row for row in starts if content.is_second_half(row) and not content.has_own_status(row, is_status)}
     lower_halves = {row for row in starts if row - 1 not in cut and content.completes_row_above(row)}
-    return with_rows_joined(table, cut | lower_halves)
+    return with_rows_joined(table, cut | lower_halves, Step(join_second_halves, "had rows joined that a page cut"))
 
 
 def join_wrapped_rows(table: Table) -> Table:
@@ -40,7 +40,7 @@ def join_wrapped_rows(table: Table) -> Table:
     wrapped = {number for number, (above, row) in enumerate(pairwise(table.rows), 1) if _is_wrapped(above, row)}
     if not wrapped or any(cell.rowspan > 1 for cell in table.cells):
         return table
-    return with_rows_joined(table, wrapped)
+    return with_rows_joined(table, wrapped, Step(join_wrapped_rows, "had rows joined that wrap in one drawn cell"))
 
 
 def _is_wrapped(above: Sequence[Cell], row: Sequence[Cell]) -> bool:
@@ -52,7 +52,7 @@ def _is_wrapped(above: Sequence[Cell], row: Sequence[Cell]) -> bool:
     return all((cell.page, cell.box) in drawn and not is_numeric(cell.text) for cell in filled)
 
 
-def with_rows_joined(table: Table, cut: set[int]) -> Table:
+def with_rows_joined(table: Table, cut: set[int], step: Step) -> Table:
     """The table with each row whose index is in `cut` joined to the one above."""
     if not cut:
         return table
@@ -64,7 +64,7 @@ def with_rows_joined(table: Table, cut: set[int]) -> Table:
         for cell in row:
             above = cells.get((joined_row, cell.column)) if number in cut else None
             cells[joined_row, cell.column] = join_cells(above, cell) if above else moved(cell, joined_row, cell.column)
-    return replace(table, cells=[cells[position] for position in sorted(cells)])
+    return replace(table, cells=[cells[position] for position in sorted(cells)]).note(*step)
 
 
 def first_rows_of_pages(table: Table) -> set[int]:

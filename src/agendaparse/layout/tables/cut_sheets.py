@@ -4,13 +4,20 @@ A spreadsheet is cut at its blank rows, and its headings may be tagged as paragr
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document import Block, Cell, Item, Step, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.layout.tables.columns import Interval, extents_of, is_figure, is_numeric
-from agendaparse.layout.tables.continuity import are_units, filled, has_figure, header_fits, rows_above_figures
+from agendaparse.layout.tables.continuity import (
+    are_units,
+    filled,
+    has_figure,
+    header_objection,
+    kept_apart,
+    rows_above_figures,
+    with_part,
+)
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
 from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_BLANK_ROWS_HEIGHT
@@ -28,8 +35,11 @@ def join_sheet_parts(items: Sequence[Item], wording: Wording) -> list[Item]:
         may_continue = _has_columns(item) and id(item) not in running_heads
         recent = range(len(joined) - 1, max(len(joined) - 2 - MAX_HEADINGS, -1), -1) if may_continue else ()
         index = next((n for n in recent if _has_columns(joined[n])), None)
-        if index is not None and (table := _joined([*joined[index:], item], wording)):
-            joined[index:] = [table]
+        outcome = None if index is None else _joined([*joined[index:], item], wording)
+        if isinstance(outcome, Table):
+            joined[index:] = [outcome]
+        elif outcome and isinstance(item, Table):
+            joined.append(kept_apart(item, outcome))
         else:
             joined.append(item)
     return joined
@@ -47,8 +57,8 @@ def _has_columns(item: Item) -> bool:
     return isinstance(item, Table) and any(sum(bool(cell.text) for cell in row) > 1 for row in item.rows)
 
 
-def _joined(items: Sequence[Item], wording: Wording) -> Table | None:
-    """One table from two with the blocks between them; None if they are not parts of one."""
+def _joined(items: Sequence[Item], wording: Wording) -> Table | Step | None:
+    """One table from two with the blocks between them, or why they are not one. None if they are not even near."""
     above, below = items[0], items[-1]
     if not (isinstance(above, Table) and isinstance(below, Table)):
         return None
@@ -57,25 +67,33 @@ def _joined(items: Sequence[Item], wording: Wording) -> Table | None:
     headings = list(blocks_in(items[1:-1]))
     if not all(map(_is_heading, headings)) or not _are_header_and_figures(above, below, wording):
         return None
-    if _are_boxed_apart(above, below) or not header_fits(above, below, wording, same_columns=False):
+    if not all(_follows_closely(upper, lower) for upper, lower in pairwise(items)):
         return None
+    if _are_boxed_apart(above, below):
+        return Step(_are_boxed_apart, "each has its own border, with other columns")
+    if objection := header_objection(above, below, wording, same_columns=False):
+        return objection
     columns = _columns_above(above, below)
-    if not columns or not all(_follows_closely(upper, lower) for upper, lower in pairwise(items)):
-        return None
+    if not columns or any(cell.text and not _spanned(cell, columns) for cell in below.cells):
+        return Step(_columns_above, "its columns are not each under one of the other's")
     if _has_figures_only_under_words(above, below, columns):
-        return None
+        return Step(_has_figures_only_under_words, "its figures would be in columns of words")
     start = len(above.rows)
     cells = [*above.cells]
     cells += [
         Cell(row, 0, [block], colspan=above.width, page=block.pages[0]) for row, block in enumerate(headings, start)
     ]
     for cell in below.cells:
-        if spanned := [columns[n] for n in range(cell.column, cell.column + cell.colspan) if n in columns]:
+        if spanned := _spanned(cell, columns):
             cells.append(moved(cell, cell.row + start + len(headings), spanned[0]))
             cells[-1].colspan = spanned[-1] - spanned[0] + 1
-        elif cell.text:
-            return None
-    return replace(above, cells=cells, pages=tuple(dict.fromkeys((*above.pages, *below.pages))))
+    reason = f"joined to a part on page {below.pages[0]} that has no header, and whose figures are under its columns"
+    return with_part(above, below, cells, Step(_joined, reason))
+
+
+def _spanned(cell: Cell, columns: dict[int, int]) -> list[int]:
+    """The columns of the upper table that a cell of the lower is in."""
+    return [columns[n] for n in range(cell.column, cell.column + cell.colspan) if n in columns]
 
 
 def _are_header_and_figures(above: Table, below: Table, wording: Wording) -> bool:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import pairwise
 
-from agendaparse.document import Box, Page, Run, Shape
+from agendaparse.document import Box, Page, Run, Shape, Step
 from agendaparse.layout.tables.edges import SNAP, WHITE, Edge, edges_of
 from agendaparse.layout.tables.regions import Region, find_regions, midpoints
 from agendaparse.utils.grouping import group_consecutive, group_pairs
@@ -27,6 +27,7 @@ class RuledGrid:
         horizontal, vertical: The edges that it is made of.
         open_left, open_right: Whether it has no border on that side, so that its text may extend further.
         ruled: Whether an inner vertical edge is drawn as a line, and is not only the side of a fill.
+        steps: How it was joined or split, for the table that is made of it.
         regions: The cells in reading order.
         region_indices: For each square between the lines, row by row, the index of its cell.
     """
@@ -39,6 +40,7 @@ class RuledGrid:
     open_left: bool = False
     open_right: bool = False
     ruled: bool = True
+    steps: tuple[Step, ...] = ()
     regions: list[Region] = field(init=False)
     region_indices: list[int] = field(init=False)
 

@@ -48,7 +48,9 @@ def without_false_header(table: Table) -> Table:
     first = next((number for number, (row, below) in enumerate(tagged) if _is_entry(row, below)), None)
     if first is None:
         return table
-    return replace(table, cells=[replace(cell, header=False) if cell.row >= first else cell for cell in table.cells])
+    cells = [replace(cell, header=False) if cell.row >= first else cell for cell in table.cells]
+    reason = f"row {first + 1} is marked as a header, but is like the entry below it"
+    return replace(table, cells=cells).note(without_false_header, reason)
 
 
 def _is_entry(row: Sequence[Cell], below: Sequence[Cell]) -> bool:

@@ -6,7 +6,8 @@ from itertools import groupby, islice
 from math import ceil
 from string import ascii_lowercase
 
-from agendaparse.document import Cell, Table, TableHeader
+from agendaparse.document import Cell, Step, Table, TableHeader
+from agendaparse.document.rows import filled_cells
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.units import names_unit, unit_of
 from agendaparse.grammar.tables.colours import GRADES, name_colour
@@ -38,7 +39,7 @@ _GROUP_LABEL = regex.compile(
     r"(?:\p{L}{1,12} ?){0,2}\d\d?(?:\.\d\d?)?[.:)]?|(?:\p{L}{1,12} )?\p{Lu}[.:)]?"
 )  # "2", "Aim B"
 _COLUMN_NUMBER = regex.compile(r"[(\[]?(\d\d?|[A-Za-z])[)\]]?(?: £.{0,5}| ?=.*)?")  # "(2)", "b £000", "(3) = (1) + (2)"
-MAX_HEADER_ROWS = 3
+MAX_MARKED_ROWS = 3  # that tags or emphasis alone make a header
 MAX_ROWS_TO_UNITS = 7  # in a header that ends with a row of units
 MAX_TITLE_ROWS = 12  # above the header of a spreadsheet
 MIN_HEADERS = 3  # in the row below them
@@ -48,6 +49,9 @@ MAX_HEADER_WORDS = 5  # of a header that is not one of the usual ones
 SAMPLE_ROWS = 12  # that show which columns hold figures
 NUMERIC_SHARE = 0.4  # of the cells in a table of numbers
 
+Row = Sequence[Cell]
+Rows = Sequence[Row]
+
 
 def header_of(table: Table) -> TableHeader:
     """The captions and column headers of a table. They are decided when they are first needed, and stored on it."""
@@ -56,15 +60,16 @@ def header_of(table: Table) -> TableHeader:
     return table.header
 
 
-def _find_header(rows: Sequence[Sequence[Cell]], width: int) -> TableHeader:
-    count = _count_header_rows(rows)
+def _find_header(rows: Rows, width: int) -> TableHeader:
+    count, steps = _count_header_rows(rows)
     titles = _count_title_rows(rows)
     if titles and (below := _find_header(rows[titles:], width)).rows and titles + below.rows >= count:
         texts = [cell.text for row in rows[:titles] for cell in row if cell.text]
-        return TableHeader((*texts, *below.captions), below.columns, titles + below.rows)
+        step = Step(_count_title_rows, f"the rows down to row {titles} are titles, so rows are now counted below them")
+        return TableHeader((*texts, *below.captions), below.columns, titles + below.rows, (step, *below.steps))
     captions: list[str] = []
     for row in rows[:count]:
-        filled = [cell for cell in row if cell.text]
+        filled = filled_cells(row)
         if len(filled) != 1 or not _is_caption(filled[0], rows, is_last=len(captions) == count - 1):
             break
         captions.append(filled[0].text)
@@ -72,14 +77,14 @@ def _find_header(rows: Sequence[Sequence[Cell]], width: int) -> TableHeader:
     for cell in (cell for row in rows[len(captions) : count] for cell in row):
         for texts in levels[cell.column : cell.column + cell.colspan]:
             texts.append(cell.text)
-    return TableHeader(tuple(captions), tuple(map(_column_name, levels)), count)
+    return TableHeader(tuple(captions), tuple(map(_column_name, levels)), count, tuple(steps))
 
 
-def _count_title_rows(rows: Sequence[Sequence[Cell]]) -> int:
+def _count_title_rows(rows: Rows) -> int:
     """How many rows are above the first that can head figures, as the titles in a spreadsheet's gridlines are."""
     sizes: list[int] = []  # the number of texts in each
     for row in rows[: MAX_TITLE_ROWS + 1]:
-        size = sum(bool(cell.text) for cell in row)
+        size = len(filled_cells(row))
         if size >= MIN_HEADERS:
             break
         if has_figure(row) or _has_one_status(row):
@@ -96,9 +101,9 @@ def _count_title_rows(rows: Sequence[Sequence[Cell]]) -> int:
     return count - 1 if _is_upper_line(rows[count - 1], rows[count], figures) else count
 
 
-def _is_upper_line(row: Sequence[Cell], header: Sequence[Cell], figures: Sequence[Cell]) -> bool:
+def _is_upper_line(row: Row, header: Row, figures: Row) -> bool:
     """Whether the row above a header is part of it, given the first row of figures. A title starts above words."""
-    filled = [cell for cell in row if cell.text]
+    filled = filled_cells(row)
     if not filled:
         return False
     if not header[0].text or any(cell.rowspan > 1 for cell in filled):
@@ -111,7 +116,7 @@ def _is_upper_line(row: Sequence[Cell], header: Sequence[Cell], figures: Sequenc
     return any(cell.column not in with_words for cell in filled)
 
 
-def _is_caption(cell: Cell, rows: Sequence[Sequence[Cell]], *, is_last: bool) -> bool:
+def _is_caption(cell: Cell, rows: Rows, *, is_last: bool) -> bool:
     """Whether the only text of a header row spans the table, or its first columns above the other headers."""
     is_tab = cell.column == 0 and cell.rowspan == 1 and cell.colspan >= MIN_CAPTION_COLUMNS and not is_last
     spanned = range(cell.column, cell.column + cell.colspan)
@@ -119,30 +124,96 @@ def _is_caption(cell: Cell, rows: Sequence[Sequence[Cell]], *, is_last: bool) ->
     return is_tab or (cell.colspan > 1 and not any(other.text for other in outside))  # an empty column is a margin
 
 
-def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows at the top are captions or name the columns."""
-    count = _count_marked_rows(rows)
-    first = next((n for n, row in enumerate(rows[:MAX_HEADER_ROWS]) if sum(bool(cell.text) for cell in row) > 1), 0)
-    if count <= first < len(rows) - 1 and (_names_columns(rows[first]) or _heads_money(rows[first:])):
-        count = first + 1
-    count = max(count, _count_rows_to_units(rows))
-    above_numbers = _count_rows_above_numbers(rows)
-    if above_numbers > count and _has_many_numbers(rows[above_numbers:]):
-        count = above_numbers
-    if 0 < count < len(rows) - 1 and _numbers_columns(rows[count]):
+def _count_header_rows(rows: Rows) -> tuple[int, list[Step]]:
+    """How many rows at the top are captions or name the columns, and the rules that said so."""
+    count = 0
+    while not (objection := _why_unmarked(rows, count)):
         count += 1
-    while _continues_header(rows, count):
-        count += 1
-    if count == 1 and _is_only_heading(rows):
-        return count
-    while count and _heads_group(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
-        count -= 1  # the heading of the first group, unless it is a caption above the column headers
-    if count > first + 1 and is_labelled_heading_row(rows[count - 1]):
-        count -= 1
+    steps = [Step(_why_unmarked, "tags, emphasis, years or units mark the header")] if count else []
+    steps.append(Step(_why_unmarked, f"row {count + 1} is not marked as a header, because {objection}"))
+    for rule, reason in (
+        (_to_usual_names, "has usual names of columns"),
+        (_to_units, "is a row of units above all figures"),
+        (_to_first_figures, "is the last above the figures"),
+        (_with_column_numbers, "only numbers the columns"),
+        (_with_lower_levels, "has more names above the figures"),
+        (_without_group_heading, "is the last above the heading of the first group"),
+    ):
+        if (revised := rule(rows, count)) != count:
+            count = revised
+            steps.append(Step(rule, f"row {count} {reason}" if count else "row 1 is the heading of the first group"))
+    return count, steps
+
+
+def _why_unmarked(rows: Rows, index: int) -> str | None:
+    """Why a row is not tagged as a header, a row of years or units, or emphasised words; None if it is."""
+    if index >= min(MAX_MARKED_ROWS, len(rows) - 1):
+        return "it is too far down, or is the last"
+    filled = filled_cells(rows[index])
+    if not filled:
+        return "it is blank"
+    if sum(_AMOUNT.fullmatch(cell.text) is not None for cell in filled) > 1:
+        return "it has amounts"  # the first row of each page may be tagged as a header, whatever it holds
+    if all(cell.header for cell in filled) or _names_years_or_units(filled):
+        return None
+    if any(map(_is_numeric, filled)):
+        return "it has a figure"
+    if not _is_emphasised(filled, rows):
+        return "it is no bolder or more shaded than the rows below"
+    if index and (_is_shaded_like_the_body(filled, rows, index) or _starts_group(filled, rows[:index])):
+        return "it is shaded like the body, or starts a group"
+    return None
+
+
+def _first_with_columns(rows: Rows) -> int:
+    """The index of the first row with several texts; 0 if it is not near the top."""
+    return next((index for index, row in enumerate(rows[:MAX_MARKED_ROWS]) if len(filled_cells(row)) > 1), 0)
+
+
+def _to_usual_names(rows: Rows, count: int) -> int:
+    first = _first_with_columns(rows)
+    is_header = count <= first < len(rows) - 1 and (_names_columns(rows[first]) or _heads_money(rows[first:]))
+    return first + 1 if is_header else count
+
+
+def _to_units(rows: Rows, count: int) -> int:
+    """Extend a header down to a row of units ("£000") that is above all figures."""
+    for number, row in enumerate(rows[: min(MAX_ROWS_TO_UNITS, len(rows) - 1)], 1):
+        if has_figure(row):
+            break
+        label = next((cell.text for cell in row if cell.column == 0), "")
+        is_group = number > 1 and bool(label) and not names_unit(label)  # "Income | £ | £"
+        if not is_group and is_row_of_units(["", *(cell.text for cell in row if cell.column)]):
+            return max(count, number)
     return count
 
 
-def _numbers_columns(row: Sequence[Cell]) -> bool:
+def _to_first_figures(rows: Rows, count: int) -> int:
+    above = _count_rows_above_numbers(rows)
+    return above if above > count and _has_many_numbers(rows[above:]) else count
+
+
+def _with_column_numbers(rows: Rows, count: int) -> int:
+    return count + 1 if 0 < count < len(rows) - 1 and _numbers_columns(rows[count]) else count
+
+
+def _with_lower_levels(rows: Rows, count: int) -> int:
+    while _continues_header(rows, count):
+        count += 1
+    return count
+
+
+def _without_group_heading(rows: Rows, count: int) -> int:
+    """Leave the heading of the first group to the body, unless it is a caption above the column headers."""
+    if count == 1 and _is_only_heading(rows):
+        return count
+    first = _first_with_columns(rows)
+    while count and _heads_group(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
+        count -= 1
+    return count - 1 if count > first + 1 and is_labelled_heading_row(rows[count - 1]) else count
+
+
+def _numbers_columns(row: Row) -> bool:
     """Whether a row only counts the columns: "(1) (2) (3)", "a b c"."""
     matches = [_COLUMN_NUMBER.fullmatch(cell.text) for cell in row if cell.text]
     marks = [match[1].lower() for match in matches if match]
@@ -151,7 +222,7 @@ def _numbers_columns(row: Sequence[Cell]) -> bool:
     return marks in ([str(number) for number in range(1, len(marks) + 1)], list(ascii_lowercase[: len(marks)]))
 
 
-def _continues_header(rows: Sequence[Sequence[Cell]], index: int) -> bool:
+def _continues_header(rows: Rows, index: int) -> bool:
     """Whether the row after a header has words above the figures, and no label: "£m above budget".
 
     It may have a label if the row above only names groups of columns.
@@ -169,65 +240,37 @@ def _continues_header(rows: Sequence[Sequence[Cell]], index: int) -> bool:
     return 2 * sum(not figures.isdisjoint(range(c.column, c.column + c.colspan)) for c in names) > len(names)
 
 
-def figure_columns(body: Sequence[Sequence[Cell]]) -> set[int]:
+def figure_columns(body: Rows) -> set[int]:
     """The columns after the first in which most texts at the top of a table's body are figures."""
     cells = group_by((cell for row in body[:SAMPLE_ROWS] for cell in row if cell.text), lambda cell: cell.column)
     return {column for column, texts in cells.items() if column and 2 * sum(map(_is_numeric, texts)) > len(texts)}
 
 
-def _is_only_heading(rows: Sequence[Sequence[Cell]]) -> bool:
+def _is_only_heading(rows: Rows) -> bool:
     """Whether a table of figures has one text in its first row and no other such row, so that it heads no group."""
     return is_heading_row(rows[0]) and bool(figure_columns(rows[1:])) and not any(map(is_heading_row, rows[1:]))
 
 
-def _count_rows_to_units(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows there are down to a row of units ("£000") that is above all figures; 0 if there is none."""
-    for count, row in enumerate(rows[: min(MAX_ROWS_TO_UNITS, len(rows) - 1)], 1):
-        if has_figure(row):
-            break
-        label = next((cell.text for cell in row if cell.column == 0), "")
-        is_group = count > 1 and bool(label) and not names_unit(label)  # "Income | £ | £"
-        if not is_group and is_row_of_units(["", *(cell.text for cell in row if cell.column)]):
-            return count
-    return 0
-
-
-def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows at the top are tagged as headers, name years or units, or are emphasised and have no numbers."""
-    top = rows[: min(MAX_HEADER_ROWS, len(rows) - 1)]
-    for count, row in enumerate(top):
-        filled = [cell for cell in row if cell.text]
-        if not filled or sum(_AMOUNT.fullmatch(cell.text) is not None for cell in filled) > 1:
-            return count  # the first row of each page may be tagged as a header, whatever it holds
-        if all(cell.header for cell in filled) or _names_years_or_units(filled):
-            continue
-        if any(map(_is_numeric, filled)) or not _is_emphasised(filled, rows):
-            return count
-        if count and (_is_shaded_like_the_body(filled, rows, count) or _starts_group(filled, rows[:count])):
-            return count
-    return len(top)
-
-
-def _starts_group(row: Sequence[Cell], above: Sequence[Sequence[Cell]]) -> bool:
+def _starts_group(row: Row, above: Rows) -> bool:
     """Whether a plain row follows the heading of a group, which is below the column headers."""
     has_headers = any(sum(bool(cell.text) for cell in other) > 1 for other in above)
     return has_headers and _heads_group(above[-1]) and not any(cell.bold for cell in row)
 
 
-def is_heading_row(row: Sequence[Cell]) -> bool:
+def is_heading_row(row: Row) -> bool:
     """Whether a row is the heading of the rows below it: a single text that is bold or spans the table."""
-    filled = [cell for cell in row if cell.text]
+    filled = filled_cells(row)
     if len(filled) != 1 or len(filled[0].text.split()) > MAX_GROUP_WORDS or names_unit(filled[0].text):
         return False
     return _spans_table(row) or (filled[0].bold and not is_period(filled[0].text))
 
 
-def _heads_group(row: Sequence[Cell]) -> bool:
+def _heads_group(row: Row) -> bool:
     """Whether the last row of a header is the heading of the first group, and not the unit of some columns."""
     return is_heading_row(row) and not any(cell.column and unit_of(cell.text) for cell in row)
 
 
-def is_labelled_heading_row(row: Sequence[Cell]) -> bool:
+def is_labelled_heading_row(row: Row) -> bool:
     """Whether a row has only a label in its first column and an emphasised heading beside it: "B | Safer streets"."""
     if len(row) < 2 or row[0].column or any(cell.text for cell in row[2:]):
         return False
@@ -236,12 +279,12 @@ def is_labelled_heading_row(row: Sequence[Cell]) -> bool:
     return is_emphasised and _GROUP_LABEL.fullmatch(label.text) is not None and is_heading_row(row[1:])
 
 
-def _spans_table(row: Sequence[Cell]) -> bool:
+def _spans_table(row: Row) -> bool:
     """Whether one text takes most of the row's columns."""
     return 2 * max(cell.colspan for cell in row if cell.text) > max(2, sum(cell.colspan for cell in row))
 
 
-def _names_years_or_units(row: Sequence[Cell]) -> bool:
+def _names_years_or_units(row: Row) -> bool:
     """Whether a row has only years or units, to the right of an empty first cell: "2031/32", "31.3.32", "£m"."""
     texts = [cell.text for cell in row]
     return (
@@ -251,10 +294,10 @@ def _names_years_or_units(row: Sequence[Cell]) -> bool:
     )
 
 
-def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
+def _count_rows_above_numbers(rows: Rows) -> int:
     """How many rows of words are above the first row of numbers; 0 if that row is not near the top."""
-    for count, row in enumerate(rows[: MAX_HEADER_ROWS + 2]):
-        filled = [cell for cell in row if cell.text]
+    for count, row in enumerate(rows[: MAX_MARKED_ROWS + 2]):
+        filled = filled_cells(row)
         dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
         has_ratios = count > 0 and len(filled) > 2 and all(_NINTHS.fullmatch(cell.text) for cell in filled[1:3])
         if dated or has_ratios or has_figure(filled):
@@ -264,13 +307,13 @@ def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
         is_lone_label = len(filled) == 1 and filled[0].colspan == 1
         if not filled or is_lone_label:  # a blank row, or the heading of the first rows
             is_below_header = count > 0 and sum(bool(cell.text) for cell in rows[count - 1]) >= MIN_HEADERS
-            return count if is_below_header and _is_above_figures(rows[: count + MAX_HEADER_ROWS + 1], count) else 0
+            return count if is_below_header and _is_above_figures(rows[: count + MAX_MARKED_ROWS + 1], count) else 0
         if count and _has_one_status(row):
             return 0
     return 0
 
 
-def _is_above_figures(rows: Sequence[Sequence[Cell]], index: int) -> bool:
+def _is_above_figures(rows: Rows, index: int) -> bool:
     """Whether figures follow a row before any row of units does, which would end a header."""
     for row in rows[index:]:
         if has_figure(row):
@@ -280,7 +323,7 @@ def _is_above_figures(rows: Sequence[Sequence[Cell]], index: int) -> bool:
     return False
 
 
-def _starts_body(row: Sequence[Cell], above: Sequence[Cell]) -> bool:
+def _starts_body(row: Row, above: Row) -> bool:
     """Whether a row without figures is data: it has "Free" or "n/a", or a plain label below a complete header."""
     if len(row) < 2:
         return False
@@ -293,7 +336,7 @@ def _starts_body(row: Sequence[Cell], above: Sequence[Cell]) -> bool:
     return not any(names_unit(cell.text) or is_period(cell.text) for cell in values)
 
 
-def _is_complete_header(row: Sequence[Cell]) -> bool:
+def _is_complete_header(row: Row) -> bool:
     """Whether a row is bold, or is marked as a header and has a different name for each column."""
     if len(row) < 2 or any(cell.colspan > 1 for cell in row[1:]):
         return False
@@ -302,20 +345,20 @@ def _is_complete_header(row: Sequence[Cell]) -> bool:
     return all(cell.header for cell in row[1:]) and len({cell.text for cell in row if cell.text}) == len(row)
 
 
-def _has_one_status(row: Sequence[Cell]) -> bool:
+def _has_one_status(row: Row) -> bool:
     """Whether a row names one colour or has one traffic light, as a row of a RAG table does. A header has several."""
     named = [cell for cell in row if cell.text.lower() in COLOUR_WORDS]
     lights = [cell for cell in row if not cell.text and cell.fill != row[0].fill and name_colour(cell.fill) in GRADES]
     return len(named or lights) == 1
 
 
-def _has_many_numbers(rows: Sequence[Sequence[Cell]]) -> bool:
+def _has_many_numbers(rows: Rows) -> bool:
     cells = [cell for row in rows for cell in row if cell.text]
     needed = ceil(NUMERIC_SHARE * len(cells))
     return len(list(islice(filter(_is_numeric, cells), needed))) == needed
 
 
-def has_figure(row: Sequence[Cell]) -> bool:
+def has_figure(row: Row) -> bool:
     """Whether a row has a figure, or a cell with one on each line."""
     return any(has_digits(cell.text) and (_is_numeric(cell) or is_stack(cell)) for cell in row)
 
@@ -329,17 +372,17 @@ def _is_figure(text: str) -> bool:
     return not (FIGURE.fullmatch(text) is None or YEAR.fullmatch(text) or names_unit(text))
 
 
-def _is_emphasised(row: Sequence[Cell], rows: Sequence[Sequence[Cell]]) -> bool:
+def _is_emphasised(row: Row, rows: Rows) -> bool:
     """Whether a row's texts are bold or shaded while most rows further down are not."""
     bold = all(cell.bold for cell in row)
     if not bold and any(cell.fill is None for cell in row):
         return False
-    others = [[cell for cell in other if cell.text] for other in rows[MAX_HEADER_ROWS:] or rows[-1:]]
+    others = [[cell for cell in other if cell.text] for other in rows[MAX_MARKED_ROWS:] or rows[-1:]]
     alike = sum(all(cell.bold if bold else cell.fill == row[0].fill for cell in other) for other in others if other)
     return 2 * alike <= max(len(others), 1)
 
 
-def _is_shaded_like_the_body(row: Sequence[Cell], rows: Sequence[Sequence[Cell]], index: int) -> bool:
+def _is_shaded_like_the_body(row: Row, rows: Rows, index: int) -> bool:
     """Whether a plain row under column headers has another fill, which is a traffic light or recurs as a band."""
     first = row[0]
     above = [cell for cell in rows[index - 1] if cell.text]
@@ -351,7 +394,7 @@ def _is_shaded_like_the_body(row: Sequence[Cell], rows: Sequence[Sequence[Cell]]
     return name_colour(first.fill) in GRADES or any(other[0].fill == first.fill for other in later)
 
 
-def _names_columns(row: Sequence[Cell]) -> bool:
+def _names_columns(row: Row) -> bool:
     """Whether most texts of a row are usual headers, or some are and all have a role."""
     filled = [cell.text for cell in row if cell.text]
     known = sum(map(is_known_header, filled))
@@ -361,11 +404,11 @@ def _names_columns(row: Sequence[Cell]) -> bool:
     return len(filled) > 2 and (2 * known > len(filled) or all_recognised)
 
 
-def _heads_money(rows: Sequence[Sequence[Cell]]) -> bool:
+def _heads_money(rows: Rows) -> bool:
     """Whether the first row has no numbers, and a usual header of money above an amount in the next rows."""
     if any(has_digits(cell.text) for cell in rows[0]):
         return False
-    below = {cell.column for row in rows[1 : MAX_HEADER_ROWS + 1] for cell in row if has_money(cell.text)}
+    below = {cell.column for row in rows[1 : MAX_MARKED_ROWS + 1] for cell in row if has_money(cell.text)}
     return any(cell.column in below and names_money(cell.text) for cell in rows[0][1:])
 
 

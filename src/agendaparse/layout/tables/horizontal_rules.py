@@ -51,6 +51,7 @@ def find_horizontally_ruled_tables(
         for bands in _rows_of_tables([rule.at for rule in group], runs_by_line(inside), page.height):
             if (grid := _grid(page.shapes, bands, inside, (left, right), fill_edges)) is not None:
                 table = fill_grid(subdivided(grid, inside), inside, page.number)
+                table.table.note(find_horizontally_ruled_tables, "found by its horizontal rules")
                 table.is_partly_ruled = True
                 found.append(table)
     return found

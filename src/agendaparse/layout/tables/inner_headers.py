@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import groupby, pairwise
 
-from agendaparse.document import Box, Table
+from agendaparse.document import Box, Step, Table
 from agendaparse.layout.tables.columns import is_amount
 from agendaparse.layout.tables.continuity import Row, filled, has_figure, is_bold_header, is_new_header, squeezed
 from agendaparse.layout.tables.cut_rows import moved
@@ -17,10 +17,14 @@ def split_at_headers(table: Table, wording: Wording) -> list[Table]:
     if table.width < MIN_HEADERS:
         return [table]
     rows = list(map(filled, table.rows))
-    starts = _starts(rows, wording.is_status) or _starts_between_figures(rows, wording)
+    starts = _starts(rows, wording.is_status)
+    step = Step(_starts, "split at a bold row with other names than its header")
+    if not starts:
+        starts = _starts_between_figures(rows, wording)
+        step = Step(_starts_between_figures, "split at another header between two rows of figures")
     if not starts or any(cell.row < start < cell.row + cell.rowspan for start in starts for cell in table.cells):
         return [table]
-    return [_part(table, start, end) for start, end in pairwise([0, *starts, len(table.rows)])]
+    return [_part(table, start, end).note(*step) for start, end in pairwise([0, *starts, len(table.rows)])]
 
 
 def _starts(rows: Sequence[Row], is_status: Callable[[str], bool]) -> list[int]:

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 from itertools import pairwise
 
-from agendaparse.document import Box, Run
+from agendaparse.document import Box, Run, Step
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.cells import fill_grid
 from agendaparse.layout.tables.columns import is_amount, runs_by_line, vertical_edges
-from agendaparse.layout.tables.continuity import header_fits
+from agendaparse.layout.tables.continuity import header_objection
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid, could_be_table, distinct_positions
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT, MAX_SPACER_WIDTH
@@ -39,7 +39,9 @@ def merged(grids: Sequence[RuledGrid], horizontal: Sequence[Edge] = (), vertical
     xs = distinct_positions(sorted(x for grid in grids for x in grid.xs))
     ys = distinct_positions(sorted([*(y for grid in grids for y in grid.ys), *(edge.at for edge in horizontal)]))
     ruled = any(grid.ruled for grid in grids)
-    return RuledGrid(grids[0].shapes, xs, ys, horizontal, vertical, grids[0].open_left, grids[-1].open_right, ruled)
+    first, last = grids[0], grids[-1]
+    steps = tuple(step for grid in grids for step in grid.steps)
+    return RuledGrid(first.shapes, xs, ys, horizontal, vertical, first.open_left, last.open_right, ruled, steps)
 
 
 def _continues_beside(left: RuledGrid, right: RuledGrid, runs: Sequence[Run]) -> bool:
@@ -62,7 +64,9 @@ def _is_self_contained(lines: Sequence[Sequence[Run]]) -> bool:
 
 
 def _joined_beside(left: RuledGrid, right: RuledGrid) -> RuledGrid:
-    return merged([left, right], [Edge(y, left.xs[-1], right.xs[0], False) for y in left.ys])
+    grid = merged([left, right], [Edge(y, left.xs[-1], right.xs[0], False) for y in left.ys])
+    grid.steps += (Step(_continues_beside, "joined to the grid beside it, which has the same rows"),)
+    return grid
 
 
 def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], page: int, wording: Wording) -> bool:
@@ -79,7 +83,7 @@ def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], pa
     if not all(map(_could_be_row, _lines_in(_space_between(above, below), runs))):
         return False
     upper, lower = (fill_grid(grid, runs, page).table for grid in (above, below))
-    return header_fits(upper, lower, wording, same_columns=False)
+    return header_objection(upper, lower, wording, same_columns=False) is None
 
 
 def _opens_later_page(grid: RuledGrid, runs: Sequence[Run], page: int) -> bool:
@@ -101,7 +105,9 @@ def _joined_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run]) -> Ru
     lines = _lines_in(space, runs)
     ys = [(upper[0].box.mid_y + lower[0].box.mid_y) / 2 for upper, lower in pairwise(lines)]
     vertical = vertical_edges([run for line in lines for run in line], above.xs, [space.top, *ys, space.bottom])
-    return merged([above, below], [Edge(y, space.x0, space.x1, False) for y in ys], vertical)
+    grid = merged([above, below], [Edge(y, space.x0, space.x1, False) for y in ys], vertical)
+    grid.steps += (Step(_continues_below, "joined to the grid below it, which has the same columns and no header"),)
+    return grid
 
 
 def _space_between(above: RuledGrid, below: RuledGrid) -> Box:

@@ -21,7 +21,8 @@ def with_normal_columns(table: Table) -> Table:
     is_headed = len(header) >= MIN_HEADERS and all(cell.header or cell.bold for cell in header)
     for model in (header if is_headed else [], max(rows, key=len, default=[])):
         if 1 < len(model) < table.width and (cells := _fit_rows(rows, model)) is not None:
-            return replace(table, cells=cells)
+            reason = f"fitted to the {len(model)} columns of its header or fullest row, from {table.width}"
+            return replace(table, cells=cells).note(with_normal_columns, reason)
     return table
 
 

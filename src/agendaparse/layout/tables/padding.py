@@ -33,7 +33,7 @@ def _merge_padded(table: Table, middles: set[int], filled: list[set[int]]) -> Ta
             cells.append(replace(cell, column=kept.index(cell.column - 1)))
         elif cell.column in kept and not (cell.column + 1 in middles and cell.row in filled[cell.column + 1]):
             cells.append(replace(cell, column=kept.index(cell.column)))
-    return replace(table, cells=cells)
+    return replace(table, cells=cells).note(without_padding_columns, "lost the columns that were only padding")
 
 
 def _is_padded(left: set[int], middle: set[int], right: set[int], top: int) -> bool:

@@ -1,8 +1,10 @@
 """Part the grid of tables that touch, as when each section of a plan is pasted under the last."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import pairwise
 
+from agendaparse.document import Step
 from agendaparse.layout.tables.edges import SNAP
 from agendaparse.layout.tables.grid import RuledGrid, make_grid
 
@@ -19,7 +21,8 @@ def parted(grid: RuledGrid) -> list[RuledGrid]:
         return [grid]
     spans = pairwise([0, *cuts, len(rows)])
     parts = (_part(grid, grid.ys[rows[start]], grid.ys[rows[end - 1] + 1]) for start, end in spans)
-    return [part for part in parts if part is not None]
+    step = Step(parted, "split from a table that it touches, where the upright rules move")
+    return [replace(part, steps=(step,)) for part in parts if part is not None]
 
 
 def _lines_by_row(grid: RuledGrid, rows: Sequence[int]) -> list[set[int]]:

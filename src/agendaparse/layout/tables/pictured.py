@@ -22,7 +22,7 @@ def take_pictured_tables(page: Page, wording: Wording) -> list[Table]:
         runs = [run for run in page.runs if not run.hidden and box.contains(run.box.mid_x, run.box.mid_y)]
         shapes = [shape for shape in page.shapes if _is_inside(shape, box)]
         if found := _tables_in(Page(page.number, page.width, page.height, runs, shapes), wording):
-            tables += [one.table for one in found]
+            tables += [one.table.note(_tables_in, "read in a pasted picture") for one in found]
             page.runs = without(page.runs, found)
             page.shapes = [shape for shape in page.shapes if not _is_inside(shape, box)]
     return tables
@@ -38,6 +38,8 @@ def _tables_in(picture: Page, wording: Wording) -> list[FoundTable]:
     horizontal, vertical = edges_of(picture.shapes, picture.width, picture.height, picture.runs)
     grids = find_figure_grids(picture.runs, picture.shapes, horizontal, vertical)
     aligned = [fill_grid(grid, picture.runs, picture.number) for grid in grids]
+    for found in aligned:
+        found.table.note(find_figure_grids, "found by its aligned figures")
     ruled = [found for found in find_ruled_tables(picture, picture.runs, wording=wording) if found.has_column_rules]
     if not aligned:  # a table of words, which is left to the page unless rules enclose most of it
         return ruled if 2 * sum(len(found.runs) for found in ruled) > len(picture.runs) else []

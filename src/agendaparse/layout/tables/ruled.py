@@ -61,6 +61,10 @@ def _read_grid(grid: RuledGrid, runs: Sequence[Run], page: int, wording: Wording
     """The table in a grid. If it has columns that are not drawn, aligned numbers may show more, such as its header."""
     divided = subdivided(grid, runs, wording)
     found = fill_grid(divided, runs, page)
+    found.table.note(find_ruled_tables, f"found by its {'rules' if grid.ruled else 'fills'}")
+    found.table.steps += grid.steps
+    if (divided.rows, divided.columns) != (grid.rows, grid.columns):
+        found.table.note(subdivided, "divided into more rows or columns than are drawn, by the gaps in its text")
     found.has_added_columns = not grid.ruled and divided.columns > grid.columns and divided.rows == grid.rows
     found.is_partly_ruled = found.has_added_columns or found.has_undrawn_columns
     return found

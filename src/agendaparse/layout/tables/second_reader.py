@@ -155,4 +155,5 @@ def _table(rows: Rows, original: Table, page: int) -> Table:
             own = by_position.get((r, c))
             blocks = [Block("paragraph", text, pages=(page,))] if text else []
             cells.append(Cell(r, c, blocks, header=bool(own and own.header), page=page, box=own.box if own else band))
-    return Table(cells, original.method, original.ruled, (page,), box)
+    table = Table(cells, original.method, original.ruled, (page,), box, steps=original.steps)
+    return table.note(reread, "given the cells that another library read")

@@ -28,7 +28,9 @@ def with_shared_cells_divided(table: Table) -> Table:
     for cell in table.cells:
         divide = _headers if cell.row < min(header_rows, MAX_HEADER_ROWS) else _figures
         cells += (divide(cell, edges) if cell.colspan > 1 else []) or [cell]
-    return replace(table, cells=cells)
+    if len(cells) == len(table.cells):
+        return replace(table, cells=cells)
+    return replace(table, cells=cells).note(with_shared_cells_divided, "had merged cells divided among their columns")
 
 
 def _figures(cell: Cell, edges: Sequence[float]) -> list[Cell]:

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.document import Cell, Item, PageLayout, Table
+from agendaparse.document import Cell, Item, PageLayout, Step, Table
 from agendaparse.extractors.rag_tables.rows import names_columns
 from agendaparse.extractors.rag_tables.sections import slice_rows
 from agendaparse.grammar.furniture.stamps import read_stamp
@@ -57,4 +57,5 @@ def _with_whole_rows(table: Table, wording: Wording) -> Table:
     starts = {at for at in first_rows_of_pages(table) if not _ends_earlier_row(table, at)}
     table = join_second_halves(table, starts, wording.is_status)
     headings = {at for at, row in enumerate(table.rows) if len(row) > 2 and not any(cell.text for cell in row[1:])}
-    return with_rows_joined(table, {at for at in first_rows_of_pages(table) if {at - 1, at} <= headings})
+    cut = {at for at in first_rows_of_pages(table) if {at - 1, at} <= headings}
+    return with_rows_joined(table, cut, Step(_with_whole_rows, "had a heading joined that a page cut"))

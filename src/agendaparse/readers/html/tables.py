@@ -59,7 +59,8 @@ def make_table(element: HtmlElement, blocks_of: BlocksOf, page: int | None) -> T
     height = number
     for cell in cells:
         cell.rowspan = min(cell.rowspan, height - cell.row)
-    return Table(cells, "source", _is_ruled(element), (page,), given=_GIVEN.get(element.get("data-agendaparse-given")))
+    table = Table(cells, "source", _is_ruled(element), (page,), given=_GIVEN.get(element.get("data-agendaparse-given")))
+    return table.note(make_table, "marked up as a table, in HTML or by the reader of Markdown, Word or frames")
 
 
 def check_table_sizes(root: HtmlElement) -> None:

@@ -23,7 +23,7 @@ from agendaparse.extractors.rag_tables.cards.text_titles import passages
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.period_rows import only_measure, period_in_cell
 from agendaparse.extractors.rag_tables.reshape import transposed
-from agendaparse.extractors.rag_tables.rows import find_header, read_body
+from agendaparse.extractors.rag_tables.rows import rag_header, read_body
 from agendaparse.grammar.tables.card_labels import MAX_LABEL, RATING_WORDS, labels_number, labels_rating, labels_status
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, is_known_header, names_subject
 from agendaparse.grammar.tables.periods import is_only_period
@@ -169,7 +169,7 @@ def _period_table_fields(table: Table) -> list[Field]:
     periods = [row for row in table.rows[:MAX_BOX_ROWS] if row and period_in_cell(row[0].text)]
     if len(periods) < 2 or _has_rated_banner(table):
         return []
-    header, rows = read_body(table, find_header(table))
+    header, rows = read_body(table, rag_header(table))
     if (latest := only_measure(header, rows)) is None or len(latest.cells) < 2:
         return []
     values = [Field(header.columns[column], cell, cell) for column, cell in latest.cells.items() if column]

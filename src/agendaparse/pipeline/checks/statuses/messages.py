@@ -52,12 +52,12 @@ def report_unrated(table: Table, lines: Sequence[PrintedLine], reason: Objection
 
 def _profile_advice(table: Table, lines: Sequence[PrintedLine]) -> str:
     """The line of a profile that reads the column with most statuses. Cards and unnamed columns have none."""
-    from agendaparse.extractors.rag_tables.rows import find_header, plain_header  # slow to import
+    from agendaparse.extractors.rag_tables.rows import plain_header, rag_header  # slow to import
 
     marks = (mark for line in lines if line.table is table and not line.is_field for mark in line.marks[:1])
     cells = (mark.source for mark in marks if mark.form is not Form.GROUP)
     for column, _ in Counter(cell.column for cell in cells if isinstance(cell, Cell)).most_common(1):
-        top = find_header(table)
+        top = rag_header(table)
         if header := (top if top.rows else plain_header(table, top)).columns[column]:
             entry = f"status = [{json.dumps(header, ensure_ascii=False)}]"
             return f" To read the column “{header}” as the status, add `{entry}` to a profile's `[rag_columns]`."
