@@ -175,6 +175,11 @@ def filled_cells(row: Iterable[Cell]) -> list[Cell]:
     return [cell for cell in row if cell.text]
 
 
+def texts_by_column(row: Iterable[Cell]) -> dict[int, str]:
+    """Return the texts of a row by their columns, without the empty ones."""
+    return {cell.column: cell.text for cell in row if cell.text}
+
+
 def filled_rows(rows: Iterable[Sequence[Cell]]) -> list[list[Cell]]:
     """Return the rows of a table without the cells and rows that have no text."""
     return [cells for row in rows if (cells := filled_cells(row))]

@@ -8,7 +8,7 @@ from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.page_breaks import continues_paragraph
 from agendaparse.layout.tables.cut_rows import join_cells
-from agendaparse.layout.tables.header_repairs import count_header_rows
+from agendaparse.layout.tables.header_rows import header_of
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.split.paper import TABLE_WORDING
@@ -119,9 +119,10 @@ def test_a_repeated_header_may_have_lost_its_first_line():
     assert [row[0].text for row in stitched.rows] == ["Key Service", "Older People", "Public Health"]
 
 
-def test_counts_header_rows():
-    assert count_header_rows(part(1, ROWS, shade=True)) == 1
-    assert count_header_rows(part(1, ROWS)) == 0
+def test_a_shaded_first_row_is_the_header():
+    rows = [["Pier", "Lamps", "Oak"], ["Quay", "Steps", "Elm"], ["Dock", "Gates", "Ash"]]
+    assert header_of(part(1, rows, shade=True)).rows == 1
+    assert header_of(part(1, rows)).rows == 0
 
 
 def stitched_rag_table(rows) -> Table:

@@ -171,7 +171,7 @@ class _BodyReader:
         """Read one row, given the cells that start in it, the cell in each column, and the next row."""
         if not any(map(has_content, own)):
             return
-        is_header = repeats_header(cells, self.header)
+        is_header = resembles_header(cells, self.header)
         if is_header or (self._in_details and len(own) == self._row_length):
             self._rows_since_header = 0
             self._in_details = False
@@ -247,7 +247,7 @@ def _take_first_group(header: TableHeader, rows: Sequence[BodyRow]) -> TableHead
     return header._replace(captions=header.captions[:-1])
 
 
-def repeats_header(cells: dict[int, Cell], header: TableHeader) -> bool:
+def resembles_header(cells: dict[int, Cell], header: TableHeader) -> bool:
     """Whether a row is the header, or one level of it, printed again.
 
     Most names are enough here, because a RAG table may put each theme's name or period into its repeated header.

@@ -5,7 +5,7 @@ from dataclasses import replace
 from itertools import islice
 
 from agendaparse.document import Cell, Table, TableHeader
-from agendaparse.extractors.rag_tables.rows import names_columns, rag_header, repeats_header
+from agendaparse.extractors.rag_tables.rows import names_columns, rag_header, resembles_header
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 
@@ -57,7 +57,7 @@ def _is_repeat(row: Sequence[Cell], header: TableHeader) -> bool:
         return True
     cells = {cell.column: cell for cell in row if cell.column < len(header.columns)}
     statuses = [column for column, cell in cells.items() if column_role(cell.text) == "status"]
-    return repeats_header(cells, header) and any(column_role(header.columns[n]) == "status" for n in statuses)
+    return resembles_header(cells, header) and any(column_role(header.columns[n]) == "status" for n in statuses)
 
 
 def slice_rows(table: Table, start: int, end: int) -> Table:

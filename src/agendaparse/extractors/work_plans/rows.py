@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
+from agendaparse.document.rows import texts_by_column
 from agendaparse.extractors.common.printed_tables import cells_by_column
 from agendaparse.extractors.work_plans.header import MEETING_NUMBER, PlanHeader, header_by_content, is_dated_header
 from agendaparse.grammar import lazy_regex as regex
@@ -18,8 +19,9 @@ from agendaparse.grammar.tables.plan_dates import (
     is_time_or_venue,
     is_unscheduled,
 )
+from agendaparse.grammar.tables.repeated_headers import repeats_header
 from agendaparse.grammar.tables.status import has_words
-from agendaparse.grammar.text import fold, join_lines
+from agendaparse.grammar.text import join_lines
 from agendaparse.layout.margins import next_word_fitted
 from agendaparse.layout.tables.cut_rows import join_cells
 from agendaparse.layout.tables.header_rows import is_heading_row
@@ -102,7 +104,7 @@ class _RegisterReader:
             return
         if is_dated_header(filled):
             self.group = filled[0].text
-        elif filled and not _repeats_header(filled, self.header):
+        elif filled and not (len(filled) > 1 and repeats_header(texts_by_column(filled), self.header.names)):
             self._read_items(cells)
 
     def _read_heading(self, cell: Cell, row: Sequence[Cell]) -> bool:
@@ -309,7 +311,3 @@ def _line_breaks(block: Block, cell: Cell, *, at_every_line: bool) -> list[int]:
         if (at_every_line or is_deliberate) and not continues_title(above.text, line.text):
             breaks.append(index)
     return breaks
-
-
-def _repeats_header(cells: Sequence[Cell], header: PlanHeader) -> bool:
-    return len(cells) > 1 and all(fold(cell.text) == fold(header.names.get(cell.column, "")) for cell in cells)

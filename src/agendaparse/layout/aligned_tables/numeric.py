@@ -36,7 +36,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.tables.cells import FoundTable
 from agendaparse.layout.tables.columns import Interval, is_number_or_date, merge_intervals
-from agendaparse.layout.tables.header_repairs import MIN_HEADERS
+from agendaparse.layout.tables.header_rows import MIN_HEADERS
 
 MIN_ROWS = 3  # of any numbers; fewer must be amounts
 MIN_LINES = 2

@@ -10,12 +10,14 @@ from dataclasses import replace
 from itertools import takewhile
 
 from agendaparse.document import Cell, Step, Table
+from agendaparse.document.rows import texts_by_column
+from agendaparse.grammar.tables.repeated_headers import repeats_header
 from agendaparse.layout.tables.columns import is_figure, is_numeric, is_whole_amount
-from agendaparse.layout.tables.header_repairs import MIN_HEADERS, count_header_rows, count_repeated_rows
+from agendaparse.layout.tables.header_rows import MIN_HEADERS, header_of
+from agendaparse.layout.tables.repeated_headers import count_repeated_rows
 from agendaparse.layout.wording import Wording
 
 _YEAR_OR_UNIT = re.compile(r"\b20\d\d|[£%](?! ?[1-9])")
-_SPACING = re.compile(r"[\s'‘’()]+")
 
 Row = Sequence[Cell]
 """The cells of a row that have text."""
@@ -31,14 +33,14 @@ def header_objection(above: Table, below: Table, wording: Wording, *, same_colum
         same_columns: Whether only a page break parts them. Words above the first figures may then be a row such as
             "Price on request", so they must also look like a header.
     """
-    if _starts_with_title_and_header(below) and not count_header_rows(above):
+    if _starts_with_title_and_header(below) and not header_of(above).rows:
         return Step(_starts_with_title_and_header, "it has a title and a header, and the other has none")
     header, top = rows_above_figures(above), rows_above_figures(below)
     if header and count_repeated_rows(above, below):
         return None if same_columns else Step(header_objection, "it has its own copy of the header")
     is_only_header = len(header) == len(above.rows)
     if len(top) == len(below.rows):  # without figures, only its style shows a header
-        needs_header = count_header_rows(above) > 0 and not (count_header_rows(below) or is_bold_header(top[0]))
+        needs_header = header_of(above).rows > 0 and not (header_of(below).rows or is_bold_header(top[0]))
         fits = same_columns or needs_header or are_units(top, wording)
         return None if fits else Step(header_objection, "it has no figures, and needs no header")
     figures = filled(below.rows[len(top)])
@@ -87,7 +89,7 @@ def is_new_header(
         return True
     if not any(_are_known(row, known) or (may_stand_out and _stand_out(row, figures, known)) for row in distinct):
         return False
-    return not all(any(_repeats(row, other) for other in header) for row in rows[: max(naming) + 1] if row)
+    return not all(any(_are_copies(row, other) for other in header) for row in rows[: max(naming) + 1] if row)
 
 
 def is_bold_header(row: Row) -> bool:
@@ -115,11 +117,6 @@ def has_figure(row: Row) -> bool:
 def filled(row: Sequence[Cell]) -> Row:
     """The cells of a row that have text."""
     return [cell for cell in row if cell.text]
-
-
-def squeezed(name: str) -> str:
-    """A header without spaces, apostrophes, brackets or capitals, which may differ when it is typed again."""
-    return _SPACING.sub("", name).casefold()
 
 
 def _starts_with_title_and_header(table: Table) -> bool:
@@ -176,21 +173,10 @@ def _stand_out(names: Row, figures: Row, known: Sequence[Cell]) -> bool:
     return all(cell.fill in header_fills for cell in names)
 
 
-def _repeats(row: Row, header: Row) -> bool:
-    """Whether a row repeats one of a header, perhaps with "continued" or with a group's name in an empty corner."""
-    label, *names = _label_and_names(row)
-    subject, *known = _label_and_names(header)
-    if len(names) != len(known) or not (subject or known):
-        return False
-    # A narrow cell may cut a name short on one page.
-    are_alike = all(name.startswith(other) or other.startswith(name) for name, other in zip(names, known, strict=True))
-    return are_alike and (label.startswith(subject) or not label)
-
-
-def _label_and_names(row: Row) -> list[str]:
-    """The label of a row, which may be empty, and its other texts."""
-    texts = [squeezed(cell.text) for cell in row]
-    return texts if row and row[0].column == 0 else ["", *texts]
+def _are_copies(row: Row, header: Row) -> bool:
+    """Whether either row repeats the other. The one that is cut short, or has an empty corner, may come first."""
+    texts, known = texts_by_column(row), texts_by_column(header)
+    return repeats_header(texts, known) or repeats_header(known, texts)
 
 
 def _has_other_scale(rows: Sequence[Row], header: Sequence[Row], wording: Wording) -> bool:

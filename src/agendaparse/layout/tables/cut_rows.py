@@ -10,7 +10,7 @@ from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.page_breaks import continues_paragraph, join_blocks
 from agendaparse.layout.tables.columns import is_numeric
-from agendaparse.layout.tables.header_repairs import count_header_rows
+from agendaparse.layout.tables.header_rows import header_of
 
 USUAL_SHARE = 0.75  # of the rows fill a "usual" column
 MOSTLY_EMPTY = 0.6  # share of the usual columns that are empty in a row that is clearly a second half
@@ -107,7 +107,7 @@ class _RowContent:
             if cell.text:
                 for filled in self._filled[cell.row : cell.row + cell.rowspan]:
                     filled[cell.column] = cell
-        body = range(count_header_rows(table), len(table.rows))
+        body = range(header_of(table).rows, len(table.rows))
         complete = [self._filled[row] for row in body if row not in page_starts and not self._is_heading[row]]
         counts = Counter([column for filled in complete for column in filled])
         self._usual = sorted(column for column, count in counts.items() if count >= USUAL_SHARE * len(complete))

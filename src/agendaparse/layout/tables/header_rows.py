@@ -39,10 +39,11 @@ _GROUP_LABEL = regex.compile(
     r"(?:\p{L}{1,12} ?){0,2}\d\d?(?:\.\d\d?)?[.:)]?|(?:\p{L}{1,12} )?\p{Lu}[.:)]?"
 )  # "2", "Aim B"
 _COLUMN_NUMBER = regex.compile(r"[(\[]?(\d\d?|[A-Za-z])[)\]]?(?: £.{0,5}| ?=.*)?")  # "(2)", "b £000", "(3) = (1) + (2)"
+MAX_HEADER_ROWS = 4  # that are repeated on later pages, or that start a second table
 MAX_MARKED_ROWS = 3  # that tags or emphasis alone make a header
 MAX_ROWS_TO_UNITS = 7  # in a header that ends with a row of units
 MAX_TITLE_ROWS = 12  # above the header of a spreadsheet
-MIN_HEADERS = 3  # in the row below them
+MIN_HEADERS = 3  # texts in a row that names columns, unlike a title or a field with its label
 MIN_CAPTION_COLUMNS = 4
 MAX_GROUP_WORDS = 25  # of the heading of a group of rows
 MAX_HEADER_WORDS = 5  # of a header that is not one of the usual ones

@@ -14,7 +14,7 @@ from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables.cells import numeric_block
 from agendaparse.layout.tables.columns import column_edges, is_figure, is_whole_amount
 from agendaparse.layout.tables.continuity import rows_above_figures
-from agendaparse.layout.tables.header_repairs import MAX_HEADER_ROWS
+from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 
 
 def with_shared_cells_divided(table: Table) -> Table:
