@@ -174,7 +174,7 @@ def test_layout_knows_nothing_about_meetings() -> None:
     general = (
         "dates", "lazy_regex", "line_breaks", "numbers.examples", "numbers.labels", "numbers.pages", "sentences",
         "tables.periods", "tables.typed_rows", "text", "text_widths", "values", "vocabulary", "furniture.lines",
-        "numbers.amounts", "numbers.units", "tables.captions", "tables.columns",
+        "numbers.amounts", "numbers.units", "tables.captions", "tables.cell_numbers", "tables.repeated_headers",
     )  # fmt: skip
     allowed = tuple(f"{module}." for module in existing_modules(*(f"grammar.{name}" for name in general)))
     found = [

@@ -9,12 +9,10 @@ from agendaparse.display.status import CELL_FILLS
 from agendaparse.display.view import Cell, ColouredCell, Content, DisplayPart, DisplayTable, Line, status_cell
 from agendaparse.display.wording import cited_table, titled
 from agendaparse.exporters.full_text.cells import cells_of
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.grammar.tables.money_columns import read_money
-from agendaparse.grammar.values import has_digits
 from agendaparse.models import RagTable, Table
 
-MAX_FIGURE_LETTERS = 2  # of a unit: "38.2p", "£1.2bn"
-MAX_FIGURE_CHARS = 20
 _COLUMN_NUMBER = re.compile(r"^column \d+$| \(column \d+\)$")  # which stands for a missing or repeated header
 
 
@@ -58,13 +56,9 @@ def _figure_columns(rows: Sequence[Sequence[str]]) -> list[int]:
     columns = []
     for index in range(1, max(map(len, rows), default=0)):
         texts = [row[index] for row in rows if index < len(row) and any(map(str.isalnum, row[index]))]
-        if 2 * sum(map(_is_figure, texts)) > len(texts):
+        if 2 * sum(map(is_numeric, texts)) > len(texts):
             columns.append(index)
     return columns
-
-
-def _is_figure(text: str) -> bool:
-    return len(text) <= MAX_FIGURE_CHARS and has_digits(text) and sum(map(str.isalpha, text)) <= MAX_FIGURE_LETTERS
 
 
 def _total_rows(table: Table) -> list[int]:

@@ -7,11 +7,11 @@ from agendaparse.document import Block, Line
 from agendaparse.document.blocks import is_bullet
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_from_lines
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.margins import next_word_fitted, size_of
-from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tolerances import ALIGNED_PT, SHORT_LINE_PT, TITLE_SIZE_STEP_PT
 from agendaparse.utils.grouping import group_consecutive
 

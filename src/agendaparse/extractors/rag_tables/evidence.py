@@ -7,8 +7,9 @@ from agendaparse.extractors.common.cell_colours import is_stripe
 from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
 from agendaparse.extractors.rag_tables.columns import RagColumn, is_value
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.cell_numbers import has_only_numbers
 from agendaparse.grammar.tables.colours import GRADES, is_pale, is_signal
-from agendaparse.grammar.tables.columns import FIGURE, names_rag, names_status
+from agendaparse.grammar.tables.columns import names_rag, names_status
 from agendaparse.grammar.tables.stated import suggests_rating
 from agendaparse.grammar.tables.status import COLOUR_WORDS, LETTERS, Status, rag_grade, read_direction, read_status
 from agendaparse.grammar.tables.status_keys import defined_status
@@ -166,7 +167,7 @@ def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
 
 def _are_rated_results(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
     """Whether results have a word or symbol for their status: "94% (Amber)"."""
-    if not scorecard and all(FIGURE.fullmatch(cell.text) and not cell.drawings for cell in column.cells):
+    if not scorecard and all(has_only_numbers(cell.text) and not cell.drawings for cell in column.cells):
         return False  # a budget, whose thousands of cells need not be read
     if len(column.readings) < HEADED * rows:
         return False

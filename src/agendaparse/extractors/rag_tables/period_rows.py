@@ -9,8 +9,9 @@ from agendaparse.document import TableHeader
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.columns import oldest_first
+from agendaparse.grammar.tables.cell_numbers import has_only_numbers
 from agendaparse.grammar.tables.colours import GRADES
-from agendaparse.grammar.tables.columns import FIGURE, column_role, names_indicators
+from agendaparse.grammar.tables.columns import column_role, names_indicators
 from agendaparse.grammar.tables.periods import Period, find_period, is_only_period
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.values import has_digits
@@ -49,14 +50,14 @@ def _are_milestones(header: TableHeader, rows: Sequence[BodyRow], period: int) -
     is_indicator = any(map(names_indicators, header.columns[:period]))
     has_figures = is_indicator or "actual" in roles
     actuals = (row.text(roles.index("actual")) for row in rows if "actual" in roles)
-    is_scored = "target" in roles and any(has_digits(text) and FIGURE.fullmatch(text) for text in actuals)
+    is_scored = "target" in roles and any(has_digits(text) and has_only_numbers(text) for text in actuals)
     if is_indicator and is_scored:
         return False
     is_measured = is_indicator or is_scored
     for column in range(period + 1, first_result if has_figures else len(roles)):
         may_name_row = roles[column] == "title" or (roles[column] is None and column < first_result and not is_measured)
         texts = {row.text(column) for row in rows}
-        if may_name_row and sum(has_words(text) and not FIGURE.fullmatch(text) for text in texts) > 1:
+        if may_name_row and sum(has_words(text) and not has_only_numbers(text) for text in texts) > 1:
             return True
     return False
 

@@ -22,8 +22,9 @@ from agendaparse.extractors.rag_tables.comment_rows import (
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.continued import CONTINUED
 from agendaparse.grammar.tables.card_labels import aspect_named
+from agendaparse.grammar.tables.cell_numbers import is_numeric_data
 from agendaparse.grammar.tables.colours import GRADES, is_pale, name_colour
-from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole, column_role, is_known_header
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.tables.status import has_words, rag_grade, read_status
 from agendaparse.grammar.text import fold
@@ -35,7 +36,6 @@ COMMENTARY = "Commentary"
 """The name given to the column that holds commentary printed under each row."""
 
 _REFERENCE_PART = regex.compile(r"\d+|\p{L}+")
-MIN_YEAR_CHARS = 4
 MAX_HEADER = 60  # characters
 MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
 MIN_GROUPED_COLUMNS = 4  # in a narrower table, a title alone may be a row that has no rating yet
@@ -48,7 +48,7 @@ def names_columns(row: Sequence[Cell]) -> bool:
         return True
     if len(texts) < 2 or not any(map(is_known_header, texts)):
         return False
-    known = [text for text in texts if len(text) <= MAX_HEADER and column_role(text) and not _is_figure(text)]
+    known = [text for text in texts if len(text) <= MAX_HEADER and column_role(text) and not is_numeric_data(text)]
     if len(known) < 2 or 2 * len(known) < len(texts):
         return False
     return not any(_is_status_value(cell, row) for cell in row)
@@ -108,7 +108,7 @@ def _has_banner(table: Table) -> bool:
 def plain_header(table: Table, header: TableHeader) -> TableHeader:
     """A first row that is neither emphasised nor usual is the header if the colours of a column start below it."""
     first, *below = table.rows[header.rows :]
-    if any(light_in(cell) or _is_figure(cell.text) or len(cell.text) > MAX_HEADER for cell in first):
+    if any(light_in(cell) or is_numeric_data(cell.text) or len(cell.text) > MAX_HEADER for cell in first):
         return header
     # Under a usual header, the names of colours are evidence too.
     has_usual = any(is_known_header(cell.text) or aspect_named(cell.text) for cell in first)
@@ -122,14 +122,9 @@ def plain_header(table: Table, header: TableHeader) -> TableHeader:
 def _continues_header(table: Table, header: TableHeader, spanned: int) -> bool:
     """Whether the row after the header is its lower level: "Actual | Target | RAG" under each period."""
     texts = [cell.text for cell in table.rows[header.rows] if cell.text]
-    if len(texts) < 2 or any(map(_is_figure, texts)):
+    if len(texts) < 2 or any(map(is_numeric_data, texts)):
         return False
     return header.rows < spanned or all(is_known_header(text) or column_role(text) == "period" for text in texts)
-
-
-def _is_figure(text: str) -> bool:
-    """Whether a text is a number, as opposed to a year such as "2031" or "31/32"."""
-    return FIGURE.fullmatch(text) is not None and (len(text) < MIN_YEAR_CHARS or column_role(text) is None)
 
 
 def _joined_headers(above: Sequence[str], row: Sequence[Cell]) -> tuple[str, ...]:
@@ -288,7 +283,7 @@ def _is_subheader(row: Sequence[Cell], below: Sequence[Cell]) -> bool:
         return False
     if any(cell.text and cell.fill == title.fill for cell in others):  # a band
         return False
-    return not any(light_in(cell) or _is_figure(cell.text) or read_status(cell.text) for cell in others)
+    return not any(light_in(cell) or is_numeric_data(cell.text) or read_status(cell.text) for cell in others)
 
 
 def _remove_banding(rows: Sequence[BodyRow]) -> None:

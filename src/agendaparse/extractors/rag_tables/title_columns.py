@@ -5,7 +5,8 @@ from itertools import pairwise
 
 from agendaparse.extractors.rag_tables.columns import RANK, REPEATING, RagColumn, names_level
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.columns import FIGURE, ColumnRole
+from agendaparse.grammar.tables.cell_numbers import has_only_numbers
+from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.values import has_digits
 
 _CODE = regex.compile(
@@ -156,7 +157,7 @@ def _ref_content_score(column: RagColumn, title: RagColumn) -> float:
     """Codes such as "H2" score most. Plain numbers must be before the title, and rise or start again: 1, 2, 1."""
     is_in_order = all((len(a), a) < (len(b), b) or (b == column.texts[0] != a) for a, b in pairwise(column.texts))
     score = 1.0
-    if column.mostly(FIGURE.fullmatch):
+    if column.mostly(has_only_numbers):
         score = 0.5 if is_in_order and column.index < title.index else -1.0
     if column.repeats and not is_in_order:
         score -= 1.5

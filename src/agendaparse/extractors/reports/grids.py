@@ -17,8 +17,8 @@ from agendaparse.grammar.reports.contacts import find_details, find_emails
 from agendaparse.grammar.reports.cross_references import names_part
 from agendaparse.grammar.reports.headings import heading_kind, is_implication_kind, names_topic, split_number
 from agendaparse.grammar.reports.labels import label_field, read_label
+from agendaparse.grammar.tables.cell_numbers import has_only_numbers
 from agendaparse.grammar.tables.colours import GRADES
-from agendaparse.grammar.tables.columns import FIGURE
 from agendaparse.grammar.text import fold
 
 MIN_PROSE_WORDS = 25
@@ -82,7 +82,7 @@ def _grid_kind(table: Table) -> GridKind | None:
 def grid_kind_at_top(table: Table) -> GridKind | None:
     """What a table at the very top of a report lays out. There, less evidence is needed for a title block."""
     rows = filled_rows(table.rows)
-    if any("£" in cell.text and FIGURE.fullmatch(cell.text) for row in rows for cell in row):
+    if any("£" in cell.text and has_only_numbers(cell.text) for row in rows for cell in row):
         return None
     if _rates_rows(rows) or _has_records(rows):
         return None
@@ -277,7 +277,7 @@ def _is_summary_sheet(rows: Rows) -> bool:
 def _alternates(row: Sequence[Cell]) -> bool:
     """Whether the cells of a row are pairs of an emphasised label and a plain value that is not a number."""
     in_pairs = len(row) % 2 == 0 and all(_is_emphasised(cell) == (index % 2 == 0) for index, cell in enumerate(row))
-    return in_pairs and not FIGURE.fullmatch(row[1].text)
+    return in_pairs and not has_only_numbers(row[1].text)
 
 
 def _frames_lists(rows: Rows) -> bool:
@@ -292,7 +292,7 @@ def _has_paragraph_numbers(rows: Rows) -> bool:
         _PARAGRAPH_NUMBER.fullmatch(word) for row in split_rows for word in row[0].text.split()
     ):
         return False
-    return not any(FIGURE.fullmatch(cell.text) for row in split_rows for cell in row[1:])
+    return not any(has_only_numbers(cell.text) for row in split_rows for cell in row[1:])
 
 
 def _is_emphasised(cell: Cell) -> bool:
@@ -325,7 +325,7 @@ def lists_implications(table: Table) -> bool:
 
 
 def _has_figures(row: Sequence[Cell]) -> bool:
-    figures = (cell for cell in row if FIGURE.fullmatch(cell.text))
+    figures = (cell for cell in row if has_only_numbers(cell.text))
     first_two = list(islice(figures, 2))
     return len(first_two) == 2 or row[-1].text.isdecimal()
 
@@ -352,7 +352,7 @@ def _is_text_in_columns(table: Table, rows: Rows) -> bool:
     if table.ruled or _has_header(rows) or all(map(_is_named_amount, rows)):
         return False
     values = [cell for row in rows for cell in row[1:]]
-    if sum(FIGURE.fullmatch(cell.text) is not None for cell in values) >= _MIN_NUMERIC_SHARE * len(values):
+    if sum(has_only_numbers(cell.text) for cell in values) >= _MIN_NUMERIC_SHARE * len(values):
         return False
     mostly_full_width = 2 * sum(len(row) == 1 for row in rows) >= len(rows)
     return sum(kind is not None for kind in kinds) >= 2 or mostly_full_width or table.method == "tagged"

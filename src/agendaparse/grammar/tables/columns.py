@@ -18,15 +18,6 @@ one that has no field, such as a benchmark or the unit."""
 ADDED_HEADERS: WordList[ColumnRole] = WordList("rag_columns")
 """The headers that a profile adds."""
 
-FIGURE = regex.compile(
-    r"""  (?-i: Cr\  )?                                  # "Cr 1,250"
-          [-+–−(£$€<>~]* \s* £? \s* \.? \d [\d,.\s]*     # "1,250", "-£40", "(.2)"
-          (?: % | [kmb]n? | p | pp | FTE | cr )? \)?     # "<5%", "(£1.2m)", "3.5 FTE"
-          (?: \* | (?<!m) [¹²³⁴-⁹] )?                    # the mark of a footnote
-        | [-–—] | n/?a | nil | tbc                       # in place of a number: "n/a"
-    """,
-    regex.IX,
-)
 
 HEADERS: dict[ColumnRole, tuple[str, ...]] = {
     "ref": (

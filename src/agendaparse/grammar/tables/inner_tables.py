@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from agendaparse.grammar.decisions.cues import find_cues
 from agendaparse.grammar.reports.headings import heading_kind
-from agendaparse.grammar.tables.columns import FIGURE
+from agendaparse.grammar.tables.cell_numbers import has_only_numbers
 from agendaparse.grammar.values import has_digits
 
 MIN_ROWS_OF_FIGURES = 2
@@ -23,7 +23,7 @@ def is_table_in_form(label: str, answer: str, rows: Iterable[Sequence[str]]) -> 
     """
     if _may_start_minute(label) or heading_kind(label) == "recommendations":
         return False
-    with_figures = sum(any(has_digits(text) and FIGURE.fullmatch(text) for text in row[1:]) for row in rows)
+    with_figures = sum(any(has_digits(text) and has_only_numbers(text) for text in row[1:]) for row in rows)
     return with_figures >= MIN_ROWS_OF_FIGURES and not (find_cues(label) or find_cues(answer))
 
 

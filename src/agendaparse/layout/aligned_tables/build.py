@@ -6,6 +6,7 @@ from math import ceil
 
 from agendaparse.document import Block, Box, Cell, Line, Segment, Table
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
 from agendaparse.layout.aligned_tables.columns import TableColumns, repeated_groups, spanned_headers
 from agendaparse.layout.aligned_tables.header_lines import is_date
@@ -14,7 +15,6 @@ from agendaparse.layout.aligned_tables.tolerances import LINE_HEIGHT_POINTS, NAR
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_from_lines
 from agendaparse.layout.tables.cells import FoundTable, numeric_block
-from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.wording import NO_WORDING, Wording
 from agendaparse.runtime.deadline import checkpoint
 

@@ -8,6 +8,7 @@ from statistics import fmean
 
 from agendaparse.document import Box, Line, Run, Segment
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.grammar.text_widths import printed_length
 from agendaparse.layout.aligned_tables.tolerances import (
     CHAR_WIDTH_EMS,
@@ -19,7 +20,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 )
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.plain_text import is_on_grid
-from agendaparse.layout.tables.columns import Interval, are_amounts, is_number_or_date, is_numeric
+from agendaparse.layout.tables.columns import Interval, are_amounts, is_number_or_date
 from agendaparse.utils.grouping import group_consecutive
 
 _CURRENCY = frozenset("£$€")

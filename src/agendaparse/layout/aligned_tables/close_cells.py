@@ -7,16 +7,9 @@ from itertools import pairwise
 
 from agendaparse.document import Segment
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.cell_numbers import is_figure, is_numeric
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
-from agendaparse.layout.tables.columns import (
-    MINUS_SIGNS,
-    Interval,
-    are_amounts,
-    is_figure,
-    is_numeric,
-    is_whole_amount,
-    merge_intervals,
-)
+from agendaparse.layout.tables.columns import MINUS_SIGNS, Interval, are_amounts, is_whole_amount, merge_intervals
 
 MIN_LINES = 3  # in which a name starts at the same place after an amount
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from itertools import chain, pairwise
 
 from agendaparse.document import Line, Run, Segment
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.layout.aligned_tables.build import build_table, could_head_group
 from agendaparse.layout.aligned_tables.chunks import ChunkRow, chunk_lines, mean_size
 from agendaparse.layout.aligned_tables.columns import TableColumns, find_columns
@@ -28,7 +29,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 from agendaparse.layout.lines import TAB_GAP, cut_segment
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tables.cells import FoundTable
-from agendaparse.layout.tables.columns import Interval, is_numeric
+from agendaparse.layout.tables.columns import Interval
 from agendaparse.layout.wording import Wording
 
 

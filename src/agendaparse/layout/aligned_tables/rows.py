@@ -14,9 +14,9 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
 from agendaparse.layout.bottom_aligned import padded_rows
-from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.runtime.deadline import checkpoint
 
 MAX_ROW_LINES = 70

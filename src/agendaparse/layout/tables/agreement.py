@@ -13,11 +13,12 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Box, Page, Run
+from agendaparse.grammar.tables.cell_numbers import is_figure
 from agendaparse.layout.aligned_tables.numeric import find_numeric_tables
 from agendaparse.layout.charts import find_charts, has_pie
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
-from agendaparse.layout.tables.columns import columns_in_line, has_word, is_figure, is_whole_amount
+from agendaparse.layout.tables.columns import columns_in_line, has_word, is_whole_amount
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.regions import Region
 from agendaparse.layout.tables.subdivide import MIN_STACKED_LINES

@@ -8,8 +8,8 @@ from agendaparse.document import Block, Box, Cell, Item, Table
 from agendaparse.document.rows import filled_cells
 from agendaparse.document.side_references import reference_cells
 from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.tables.cell_numbers import is_figure
 from agendaparse.layout.tables.cell_paragraphs import Paragraphs, is_whole_paragraph, restore_paragraphs
-from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.header_rows import MIN_HEADERS
 
 MIN_PROSE_WORDS = 15  # a shorter sentence across a table is its title or a note

@@ -3,11 +3,11 @@
 import re
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
-from functools import lru_cache
 from itertools import pairwise
 from operator import attrgetter
 
 from agendaparse.document import Run, Shape, Table
+from agendaparse.grammar.tables.cell_numbers import is_figure, is_numeric
 from agendaparse.layout.lines import lines_of, rows_of
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
@@ -20,12 +20,6 @@ Interval = tuple[float, float]
 MINUS_SIGNS = ("-", "–", "−")
 
 _PREFIX = re.compile(r"[-–−]?[£$€]|Cr")  # which may be set apart from its figure
-_NUMERIC = re.compile(
-    r"""  (?-i:Cr\s)? [-+–−(]? \s* [£$€]? \s* \.?\d[\d,.]* \s* [%mk)]*  # (£1,200)  4.5%  12m
-          (?: \s?cr | [*†]{1,3} | (?<!m) [¹²³⁴-⁹] )?                # a credit, or a footnote's mark
-        | [-–—] | n/?a | nil                                        # in place of a number""",
-    re.IGNORECASE | re.VERBOSE,
-)
 _WHOLE_AMOUNT = re.compile(r"[-–−(]?£?-?(?:\d{1,3}(?:,\d{3})+(?:\.\d+)?|\d+\.\d\d|\d{3,}\.\d)\)?")
 _SHORT_DATE = re.compile(
     r"""  \d\d? [/.-] \d\d? [/.-] \d\d(?:\d\d)?             # 03/04/2031
@@ -33,18 +27,6 @@ _SHORT_DATE = re.compile(
         | \d\d? - [A-Z][a-z]{2}                             # 03-Apr""",
     re.VERBOSE,
 )
-_YEAR_OR_SCALE = re.compile(r"20\d\d|[£$€]\s?000")
-
-
-@lru_cache(maxsize=2048)  # the same figures recur
-def is_numeric(text: str) -> bool:
-    """Whether a text is a number, an amount of money, a percentage, or a placeholder for one."""
-    return _NUMERIC.fullmatch(text.strip()) is not None
-
-
-def is_figure(text: str) -> bool:
-    """Whether a text is a number with digits, and not a year or "£000", which may be a header."""
-    return is_numeric(text) and any(map(str.isdecimal, text)) and not _YEAR_OR_SCALE.fullmatch(text.strip())
 
 
 def has_word(text: str) -> bool:
@@ -55,11 +37,6 @@ def has_word(text: str) -> bool:
 def is_number_or_date(text: str) -> bool:
     """Whether a text is a number or a short date, which a spreadsheet aligns on the right."""
     return is_numeric(text) or _SHORT_DATE.fullmatch(text.strip()) is not None
-
-
-def is_amount(text: str) -> bool:
-    """Whether a text is a number of several digits, and not a year or "£000", which may be a header."""
-    return is_numeric(text) and sum(map(str.isdecimal, text)) > 1 and not _YEAR_OR_SCALE.fullmatch(text.strip())
 
 
 def is_whole_amount(text: str) -> bool:

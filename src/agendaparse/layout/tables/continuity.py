@@ -11,8 +11,9 @@ from itertools import takewhile
 
 from agendaparse.document import Cell, Step, Table
 from agendaparse.document.rows import texts_by_column
+from agendaparse.grammar.tables.cell_numbers import is_figure, is_numeric
 from agendaparse.grammar.tables.repeated_headers import repeats_header
-from agendaparse.layout.tables.columns import is_figure, is_numeric, is_whole_amount
+from agendaparse.layout.tables.columns import is_whole_amount
 from agendaparse.layout.tables.header_rows import MIN_HEADERS, header_of
 from agendaparse.layout.tables.repeated_headers import count_repeated_rows
 from agendaparse.layout.wording import Wording

@@ -8,8 +8,8 @@ from itertools import pairwise
 from agendaparse.document import Block, Cell, Step, Table
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import is_finished
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.layout.page_breaks import continues_paragraph, join_blocks
-from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tables.header_rows import header_of
 
 USUAL_SHARE = 0.75  # of the rows fill a "usual" column

@@ -8,7 +8,8 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Item, Step, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.layout.tables.columns import Interval, extents_of, is_figure, is_numeric
+from agendaparse.grammar.tables.cell_numbers import is_figure, is_numeric
+from agendaparse.layout.tables.columns import Interval, extents_of
 from agendaparse.layout.tables.continuity import (
     are_units,
     filled,

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 
 from agendaparse.document import Box, Page, Shape
-from agendaparse.layout.tables.columns import is_numeric
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.layout.tables.edges import MAX_LINE_THICKNESS, SNAP
 from agendaparse.layout.tables.marks import MAX_MARK_WIDTH, MAX_MARKS, is_coloured
 

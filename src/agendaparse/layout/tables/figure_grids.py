@@ -11,7 +11,7 @@ from statistics import median
 from typing import NamedTuple
 
 from agendaparse.document import Box, Run, Shape
-from agendaparse.layout.tables.columns import is_figure, is_numeric
+from agendaparse.grammar.tables.cell_numbers import is_figure, is_numeric
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.utils.grouping import group_consecutive

@@ -8,8 +8,8 @@ from dataclasses import replace
 from itertools import groupby
 
 from agendaparse.document import Tag
+from agendaparse.grammar.tables.cell_numbers import is_figure
 from agendaparse.layout.labels import is_label
-from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.tagged_cells import RunsAt, tagged_rows
 from agendaparse.layout.tagged import tables_in
 from agendaparse.layout.wording import Wording

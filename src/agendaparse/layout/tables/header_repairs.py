@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Cell, Table
-from agendaparse.layout.tables.columns import is_amount, is_figure, is_numeric
+from agendaparse.grammar.tables.cell_numbers import is_amount, is_figure, is_numeric
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 from agendaparse.utils.grouping import group_consecutive
 

@@ -1,7 +1,6 @@
 """Decide which rows of a table are its captions and its column headers."""
 
 from collections.abc import Sequence
-from functools import lru_cache
 from itertools import groupby, islice
 from math import ceil
 from string import ascii_lowercase
@@ -10,8 +9,9 @@ from agendaparse.document import Cell, Step, Table, TableHeader
 from agendaparse.document.rows import filled_cells
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.units import names_unit, unit_of
+from agendaparse.grammar.tables.cell_numbers import is_numeric_data
 from agendaparse.grammar.tables.colours import GRADES, name_colour
-from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header
+from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.money_columns import is_row_of_units, names_money
 from agendaparse.grammar.tables.payments import has_money
 from agendaparse.grammar.tables.periods import is_period
@@ -20,13 +20,6 @@ from agendaparse.grammar.values import has_digits
 from agendaparse.layout.tables.stacked_rows import is_stack
 from agendaparse.utils.grouping import group_by
 
-YEAR = regex.compile(
-    r"""(?: (?:19|20) \d\d ) (?: \s* [-/–] \s* (?: (?:19|20)? \d\d ) )?  # "2031", "2031/32"
-      | q[1-4] .*                                                        # "Q2 2031"
-      | \d{1,2} / \d{1,2} / \d{2,4}                                      # "31/3/2032"
-    """,
-    regex.IX,
-)
 _FINANCIAL_YEAR = regex.compile(r"20\d\d ?[-/–] ?(?:20)?\d\d")
 _NINTHS = regex.compile(r"\d\d?/9")  # the ratio of a council tax band to band D, but in a first row a date
 _DATE = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}")
@@ -113,7 +106,7 @@ def _is_upper_line(row: Row, header: Row, figures: Row) -> bool:
         return True
     if filled[0].column == 0:  # it may head the labels, beside the header of a group of columns
         filled = [cell for cell in filled if cell.colspan > 1 and cell.bold == header[0].bold]
-    with_words = {0, *(cell.column for cell in figures if cell.text and not _is_numeric(cell))}
+    with_words = {0, *(cell.column for cell in figures if cell.text and not is_numeric_data(cell.text))}
     return any(cell.column not in with_words for cell in filled)
 
 
@@ -157,7 +150,7 @@ def _why_unmarked(rows: Rows, index: int) -> str | None:
         return "it has amounts"  # the first row of each page may be tagged as a header, whatever it holds
     if all(cell.header for cell in filled) or _names_years_or_units(filled):
         return None
-    if any(map(_is_numeric, filled)):
+    if any(is_numeric_data(cell.text) for cell in filled):
         return "it has a figure"
     if not _is_emphasised(filled, rows):
         return "it is no bolder or more shaded than the rows below"
@@ -244,7 +237,11 @@ def _continues_header(rows: Rows, index: int) -> bool:
 def figure_columns(body: Rows) -> set[int]:
     """The columns after the first in which most texts at the top of a table's body are figures."""
     cells = group_by((cell for row in body[:SAMPLE_ROWS] for cell in row if cell.text), lambda cell: cell.column)
-    return {column for column, texts in cells.items() if column and 2 * sum(map(_is_numeric, texts)) > len(texts)}
+    return {
+        column
+        for column, texts in cells.items()
+        if column and 2 * sum(is_numeric_data(cell.text) for cell in texts) > len(texts)
+    }
 
 
 def _is_only_heading(rows: Rows) -> bool:
@@ -354,23 +351,14 @@ def _has_one_status(row: Row) -> bool:
 
 
 def _has_many_numbers(rows: Rows) -> bool:
-    cells = [cell for row in rows for cell in row if cell.text]
-    needed = ceil(NUMERIC_SHARE * len(cells))
-    return len(list(islice(filter(_is_numeric, cells), needed))) == needed
+    texts = [cell.text for row in rows for cell in row if cell.text]
+    needed = ceil(NUMERIC_SHARE * len(texts))
+    return len(list(islice(filter(is_numeric_data, texts), needed))) == needed
 
 
 def has_figure(row: Row) -> bool:
     """Whether a row has a figure, or a cell with one on each line."""
-    return any(has_digits(cell.text) and (_is_numeric(cell) or is_stack(cell)) for cell in row)
-
-
-def _is_numeric(cell: Cell) -> bool:
-    return _is_figure(cell.text)
-
-
-@lru_cache(maxsize=4096)  # the same figures recur
-def _is_figure(text: str) -> bool:
-    return not (FIGURE.fullmatch(text) is None or YEAR.fullmatch(text) or names_unit(text))
+    return any(has_digits(cell.text) and (is_numeric_data(cell.text) or is_stack(cell)) for cell in row)
 
 
 def _is_emphasised(row: Row, rows: Rows) -> bool:

@@ -5,8 +5,8 @@ from dataclasses import replace
 from itertools import groupby, pairwise
 
 from agendaparse.document import Box, Step, Table
+from agendaparse.grammar.tables.cell_numbers import is_amount
 from agendaparse.grammar.tables.repeated_headers import squeezed
-from agendaparse.layout.tables.columns import is_amount
 from agendaparse.layout.tables.continuity import Row, filled, has_figure, is_bold_header, is_new_header
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS, MIN_HEADERS

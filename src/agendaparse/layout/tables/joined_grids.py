@@ -4,10 +4,11 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from agendaparse.document import Box, Run, Step
+from agendaparse.grammar.tables.cell_numbers import is_amount
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.cells import fill_grid
-from agendaparse.layout.tables.columns import is_amount, runs_by_line, vertical_edges
+from agendaparse.layout.tables.columns import runs_by_line, vertical_edges
 from agendaparse.layout.tables.continuity import header_objection
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid, could_be_table, distinct_positions

@@ -4,7 +4,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Run
-from agendaparse.layout.tables.columns import has_word, is_figure, runs_by_line
+from agendaparse.grammar.tables.cell_numbers import is_figure
+from agendaparse.layout.tables.columns import has_word, runs_by_line
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid
 

@@ -7,8 +7,8 @@ tables. But the edge of a picture shows where its table ends, so the rows and co
 from collections.abc import Sequence
 
 from agendaparse.document import Box, Cell, Page, Shape, Table
+from agendaparse.grammar.tables.cell_numbers import is_figure
 from agendaparse.layout.tables.cells import FoundTable, fill_grid, without
-from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.edges import SNAP, edges_of
 from agendaparse.layout.tables.figure_grids import find_figure_grids
 from agendaparse.layout.tables.ruled import find_ruled_tables

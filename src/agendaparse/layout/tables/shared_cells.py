@@ -8,11 +8,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Box, Cell, Line, Segment, Table
+from agendaparse.grammar.tables.cell_numbers import is_figure
 from agendaparse.layout.aligned_tables.chunks import Chunk
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables.cells import numeric_block
-from agendaparse.layout.tables.columns import column_edges, is_figure, is_whole_amount
+from agendaparse.layout.tables.columns import column_edges, is_whole_amount
 from agendaparse.layout.tables.continuity import rows_above_figures
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 

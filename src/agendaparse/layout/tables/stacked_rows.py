@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from agendaparse.document import Cell, Line
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.amounts import read_amount
-from agendaparse.grammar.tables.columns import FIGURE
+from agendaparse.grammar.tables.cell_numbers import has_only_numbers
 from agendaparse.utils.grouping import group_consecutive, join_consecutive
 
 _DASHES = ("-", "–")
@@ -51,7 +51,7 @@ def is_stack(cell: Cell) -> bool:
     texts = [line.text for line in lines]
     if read_amount(cell.text) and texts[0] not in _DASHES and texts[-1] not in _DASHES:  # wrapped in a narrow cell
         return False
-    return len({"%" in text for text in texts if read_amount(text)}) == 1 and all(map(FIGURE.fullmatch, texts))
+    return len({"%" in text for text in texts if read_amount(text)}) == 1 and all(map(has_only_numbers, texts))
 
 
 def _wrapped_entries(cell: Cell, levels: Sequence[Line]) -> list[list[Line]]:
@@ -133,4 +133,4 @@ def _entries(cell: Cell, height: int, *, in_paragraphs: bool) -> list[str]:
 
 
 def _is_wrapped(entry: str, line: str) -> bool:
-    return (line[0].islower() or line[0] == "(" or ends_mid_phrase(entry)) and not FIGURE.fullmatch(line)
+    return (line[0].islower() or line[0] == "(" or ends_mid_phrase(entry)) and not has_only_numbers(line)

@@ -6,6 +6,7 @@ from itertools import pairwise
 
 from agendaparse.document import Box, Run
 from agendaparse.grammar.line_breaks import continues_label
+from agendaparse.grammar.tables.cell_numbers import is_figure, is_numeric
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import (
@@ -13,8 +14,6 @@ from agendaparse.layout.tables.columns import (
     columns_in_line,
     extent,
     find_gaps,
-    is_figure,
-    is_numeric,
     merge_intervals,
     overlapping,
     runs_by_line,

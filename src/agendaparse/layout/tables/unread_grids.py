@@ -3,10 +3,10 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from agendaparse.document import Item, Line, Notice, Page, Table
+from agendaparse.grammar.tables.cell_numbers import is_figure
 from agendaparse.layout.charts import plot_areas
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.cells import runs_in_cells
-from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.grid import RuledGrid, could_be_table
 from agendaparse.utils.grouping import group_pairs
 

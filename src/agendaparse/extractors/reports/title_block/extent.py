@@ -7,7 +7,7 @@ from agendaparse.grammar.reports.headings import heading_kind, is_opening_headin
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import is_status_line, line_kind
 from agendaparse.grammar.statements import is_statement
-from agendaparse.grammar.tables.columns import FIGURE
+from agendaparse.grammar.tables.cell_numbers import has_only_numbers
 
 MAX_BLOCKS = 70
 _MAX_TRAILING_LINES = 4  # after the last label, date or committee
@@ -85,7 +85,7 @@ def _label_field(item: Block | Table) -> str | None:
 
 def _holds_labels(table: Table) -> bool:
     """Whether a table that looked like data may be a grid of labels."""
-    if len(table.rows) > _MAX_GRID_ROWS or any("£" in c.text and FIGURE.fullmatch(c.text) for c in table.cells):
+    if len(table.rows) > _MAX_GRID_ROWS or any("£" in c.text and has_only_numbers(c.text) for c in table.cells):
         return False
     rows = [cell.row for cell in table.cells if cell.blocks and label_field(cell.blocks[0].text) not in (None, "other")]
     return len(set(rows)) > 1 or (len(rows) > 1 and len(table.rows) <= _MAX_HEADED_GRID_ROWS)
