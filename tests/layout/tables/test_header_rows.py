@@ -66,3 +66,27 @@ def test_a_shaded_row_under_the_heading_of_a_group_is_not_in_the_header():
     for number, name in enumerate(["Pier", "Quay", "Slip", "Dock", "Yard"], 2):
         cells += row(number, [name, "New lamps"], 0xCCCCCC if number % 2 else 0xEEEEEE)
     assert header_of(Table(cells, "tagged")).columns == ("Pledge", "Means")
+
+
+@pytest.mark.parametrize(
+    ("top", "below", "count"),
+    [("1.99%", "£41.20", 1), ("1.99%", "4.1%", 0), ("1.99%", "Yes", 0), ("£19", "£41.20", 0)],
+)
+def test_bold_percentages_may_head_columns_of_sums(top, below, count):
+    rows = [["Rise", top, top], *([band, below, below] for band in ("Band A", "Band B", "Band C"))]
+    cells = [
+        Cell(row, column, [Block(text=text, bold=row == 0)])
+        for row, texts in enumerate(rows)
+        for column, text in enumerate(texts)
+    ]
+    assert header_of(Table(cells, "ruled")).rows == count
+
+
+def test_bold_percentages_with_a_label_under_other_headers_are_a_row():
+    rows = [["Tax", "Old", "New"], ["Rise", "2%", "3%"], *([band, "£41", "£44"] for band in ("A", "B", "C"))]
+    cells = [
+        Cell(row, column, [Block(text=text, bold=row < 2)])
+        for row, texts in enumerate(rows)
+        for column, text in enumerate(texts)
+    ]
+    assert header_of(Table(cells, "ruled")).rows == 1

@@ -150,13 +150,23 @@ def _why_unmarked(rows: Rows, index: int) -> str | None:
         return "it has amounts"  # the first row of each page may be tagged as a header, whatever it holds
     if all(cell.header for cell in filled) or _names_years_or_units(filled):
         return None
-    if any(is_numeric_data(cell.text) for cell in filled):
+    figures = [cell for cell in filled if is_numeric_data(cell.text)]
+    is_entry = index > 0 and filled[0].column == 0  # it has a label, under other headers
+    if figures and (is_entry or not _are_rates_above_sums(figures, rows[index + 1 :])):
         return "it has a figure"
     if not _is_emphasised(filled, rows):
         return "it is no bolder or more shaded than the rows below"
     if index and (_is_shaded_like_the_body(filled, rows, index) or _starts_group(filled, rows[:index])):
         return "it is shaded like the body, or starts a group"
     return None
+
+
+def _are_rates_above_sums(figures: Row, body: Rows) -> bool:
+    """Whether figures are percentages that head columns of other figures, as the options for a rise do: "1.99%"."""
+    columns = {cell.column for cell in figures}
+    if not all(cell.text.endswith("%") for cell in figures) or not columns <= figure_columns(body):
+        return False
+    return not any("%" in cell.text for row in body[:SAMPLE_ROWS] for cell in row if cell.column in columns)
 
 
 def _first_with_columns(rows: Rows) -> int:
