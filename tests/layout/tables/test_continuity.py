@@ -219,3 +219,10 @@ def test_a_box_that_only_leaves_out_a_rule_continues_the_table():
     assert (
         len(boxes(([50, 170, 260, 330, 400], hall), ([50, 260, 330, 400], "Clerk|41.20|9.00\nAudit|11.10|9.50"))) == 1
     )
+
+
+@pytest.mark.parametrize(("pages", "count"), [(1, 2), (2, 1)])
+def test_the_widths_of_columns_may_change_only_on_another_page(pages, count):
+    hall = "Hall|Paid|Due\nRent|1,250|1,310\nHeat|480|505"
+    below = "Clerk|41.20|9.00\nAudit|11.10|9.50"
+    assert len(boxes(([50, 170, 260, 400], hall), ([50, 162, 250, 390], below), pages=pages)) == count

@@ -108,20 +108,23 @@ def _are_header_and_figures(above: Table, below: Table, wording: Wording) -> boo
 def _are_boxed_apart(above: Table, below: Table) -> bool:
     """Whether each table has a border of its own, and an upright rule that the other lacks.
 
-    The parts of one sheet share their rules, although one part may leave some out.
+    The parts of one sheet share their rules, although one part may leave some out. On another page, the margins and
+    the widths of the columns may change, but not their number.
     """
     upper, lower = above.column_rules, below.column_rules
     if not (upper and lower):
         return False
-    shift = upper[0] - lower[0] if above.pages[0] != below.pages[0] else 0.0  # pages may have other margins
-    shifted = [x + shift for x in lower]
-    return not (
-        _are_among(lower, upper) or _are_among(upper, lower) or _are_among(shifted, upper) or _are_among(upper, shifted)
-    )
+    if above.pages[0] != below.pages[0]:
+        shifted = [x + upper[0] - lower[0] for x in lower]
+        if len(upper) == len(lower) or _share_rules(upper, shifted):
+            return False
+    return not _share_rules(upper, lower)
 
 
-def _are_among(rules: Sequence[float], others: Sequence[float]) -> bool:
-    return all(any(abs(x - other) <= EDGE_TOLERANCE for other in others) for x in rules)
+def _share_rules(rules: Sequence[float], others: Sequence[float]) -> bool:
+    """Whether the table with fewer rules has none that the other lacks."""
+    fewer, more = sorted((rules, others), key=len)
+    return all(any(abs(x - other) <= EDGE_TOLERANCE for other in more) for x in fewer)
 
 
 def _is_heading(block: Block) -> bool:
