@@ -10,6 +10,8 @@ from urllib.parse import unquote
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name, is_council_name
+from agendaparse.grammar.meetings.own_council import NamedPlace, main_place, own_council
+from agendaparse.grammar.meetings.places import full_place_in_name
 from agendaparse.grammar.meetings.publishers import council_in_letterhead, council_of_own_address
 from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.matching.names import canonical_name, committee_name, may_be_spelling_of, meeting_key, normalise_name
@@ -34,15 +36,6 @@ _DATE: Final = regex.compile(
     """
 )
 _BODY_SUFFIX: Final = regex.compile(r"\s+(?:committee|meeting)$", regex.IGNORECASE)
-_NOT_PLACE_NAME: Final = regex.compile(
-    r"""(?x)
-      ^ (?:the\ )? (?:council\ of\ the\ )?                                  # "the council of the city of "
-        (?: (?:royal\ |london\ |metropolitan\ )*borough | city ) \ of\x20   # "london borough of "
-    | [^\p{L}\s]                                                            # digits and punctuation
-    | \b (?: (?:county|district|borough|city|town|parish|community|metropolitan|mayoral|combined) \x20 )*
-      (?:council|authority) $                                               # "district council"
-    """
-)
 
 
 @dataclass(frozen=True)
@@ -192,7 +185,7 @@ def _council_of(pack: AgendaPack, given: str | None, source: str) -> tuple[str |
     addressed = (_BODY_SUFFIX.sub("", report.committee or "") for report in pack.reports)
     if name := next(filter(None, [*found, *map(find_council_name, addressed)]), None):
         return canonical_name(name), "text"
-    if name := _council_from_heading(pack) or _council_of_contacts(pack):
+    if name := _council_from_heading(pack) or _council_of_contacts(pack) or _council_of_text(pack):
         return canonical_name(name), "text"
     name = _council_from_folder(source)
     return canonical_name(name), "folder" if name else None
@@ -246,8 +239,24 @@ def _council_with_domain(domains: tuple[str, ...], texts: tuple[str, ...]) -> st
     return own.pop() if len(own) == 1 else None
 
 
+def _council_of_text(pack: AgendaPack) -> str | None:
+    """The council that a paper speaks of as itself. Agendas and minutes report on many, and are known by members."""
+    return None if pack.meeting or pack.minutes else own_council(*_text_and_subject(pack))
+
+
+def place_of_pack(pack: AgendaPack) -> NamedPlace | None:
+    """Return the place that a paper names most."""
+    return main_place(*_text_and_subject(pack))
+
+
+def _text_and_subject(pack: AgendaPack) -> tuple[str, str]:
+    text = "\n\n".join(section.text for section in pack.sections)
+    titles = (paper.title for paper in (*pack.reports, *pack.sections[:1]))
+    return text, " ".join(filter(None, (*titles, *(report.wards for report in pack.reports))))
+
+
 def _place_name(council: str) -> str:
-    return "".join(_NOT_PLACE_NAME.sub(" ", council.casefold()).split())
+    return "".join(filter(str.isalpha, full_place_in_name(council).casefold()))
 
 
 def _owns_domain(name: str, domain: str) -> bool:

@@ -47,6 +47,25 @@ def infer_councils(files: Sequence[StoredFile], catalogue: Catalogue) -> None:
         _rule_out(rosters, _by_council(neighbours[folder]))
 
 
+def infer_councils_of_reports(files: Sequence[StoredFile], catalogue: Catalogue) -> bool:
+    """Do the same for the councils that only reports name, once the agendas and minutes beside these have them.
+
+    Otherwise a committee would have its council only at the meetings where a report happens to give it.
+    Return whether any file has gained a council.
+    """
+    stated = {file.own_council for file in files if file.named}
+    beside_reports = [file for file in files if file.named and file.council and file.council not in stated]
+    if not beside_reports:
+        return False
+    known = group_pairs(
+        (roster.file.council, roster) for roster in read_rosters(catalogue, beside_reports) if roster.file.council
+    )
+    unknown = list(read_rosters(catalogue, [file for file in files if file.named and not file.council]))
+    fitting = dict(_fitting_councils(unknown, known, filed_under={}))
+    _set_councils(files, fitting)
+    return bool(fitting)
+
+
 def _by_council(rosters: Iterable[Roster]) -> dict[str, list[Roster]]:
     return group_pairs((roster.meeting.council, roster) for roster in rosters if roster.meeting.council)
 

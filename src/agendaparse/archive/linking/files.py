@@ -11,6 +11,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.archive.writing.locations import time_added
 from agendaparse.grammar.meetings.editions import name_without_marks
+from agendaparse.grammar.meetings.places import places_in_name
 from agendaparse.matching.copies.editions import MeetingFile
 from agendaparse.matching.names import ID_HASH_CHARS, SITTING, canonical_name, committee_name, key_of_day, meeting_key
 from agendaparse.matching.papers import MeetingName
@@ -159,6 +160,21 @@ class StoredFile:
         return [*filter(None, [self.agenda]), *self.minutes.values()]
 
     @property
+    def main_meeting(self) -> NamedMeeting:
+        """The meeting that it announces, or else that of its first minutes, or else that of its reports."""
+        return self.agenda or next(iter(self.minutes.values()), self.written_for)
+
+    def names_place_of(self, council: str) -> bool:
+        """Whether it gives no council, and the place that it names most is a council's."""
+        return self.row["place"] in places_in_name(council)
+
+    def contradicts(self, council: str) -> bool:
+        """Whether it gives no council, and has other members than a council or speaks of another place as its own."""
+        if self.own_council:
+            return False
+        return council in self.ruled_out or (bool(self.row["place_is_own"]) and not self.names_place_of(council))
+
+    @property
     def name(self) -> str:
         """Its name without the folder."""
         return self.row["name"] or ""
@@ -239,7 +255,7 @@ def _stored_file(row: Row, chunk: str, original: Row) -> StoredFile:
     else:
         council, council_from = original["printed_council"] or original["council"], original["council_from"]
     if row is not original:
-        row = row | {"appendix": original["appendix"], "notice": original["notice"]}
+        row = row | {name: original[name] for name in ("appendix", "notice", "place", "place_is_own")}
     return StoredFile(row, chunk, original["json"], council, council, council, council_from)
 
 
@@ -304,9 +320,9 @@ def count_without_council(catalogue: Catalogue) -> int:
 
 
 def count_councils(catalogue: Catalogue) -> int:
-    """Return the number of councils that head a paper, whose members a paper lists, or that the user has named."""
+    """Return the number of councils that a paper gives as its own or lists the members of, or that the user named."""
     rows = rows_in(catalogue, "files", "council", "council_from")
-    return len({row["council"] for row in rows if row["council_from"] in ("front", "members", "user")})
+    return len({row["council"] for row in rows if row["council_from"] in ("front", "text", "members", "user")})
 
 
 def count_replaced(catalogue: Catalogue) -> int:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from agendaparse.archive.linking.files import Meeting, StoredFile
 from agendaparse.archive.linking.moves import Moves
-from agendaparse.archive.linking.placement import PlacedFile
+from agendaparse.archive.linking.placement import NAMING_EVIDENCE, PlacedFile
 from agendaparse.archive.linking.results import load_result
 from agendaparse.archive.linking.schedule import NotHeld
 from agendaparse.archive.storage.folder import Store
@@ -28,7 +28,6 @@ from agendaparse.tabular.collect import Row
 MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was decided
 
 _Identity = tuple[object, ...]
-_NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
 
 
 class ItemLink(NamedTuple):
@@ -188,7 +187,7 @@ def _meeting_columns(meeting: Meeting, placed: PlacedFile, pack: AgendaPack, mat
     if match and (match.item.entries or match.item.minutes or file.is_appendix):
         columns |= {"agenda_item": match.item.number, "item_title": match.item.title}
     if name.committee and name.date and file.written_for.in_council(name.council).name != name:
-        is_named = match is not None and match.evidence[0] in _NAMING_EVIDENCE
+        is_named = match is not None and match.evidence[0] in NAMING_EVIDENCE
         columns |= {"committee": name.committee, "meeting_date": name.date}
         columns["meeting_from"] = "pack" if is_named else "folder"
     return columns

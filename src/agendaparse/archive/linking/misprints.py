@@ -7,6 +7,8 @@ from itertools import combinations
 from agendaparse.archive.linking.files import StoredFile
 from agendaparse.archive.linking.rosters import Roster, read_rosters
 from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.grammar.meetings.names import is_local_council
+from agendaparse.grammar.meetings.places import full_place_in_name, has_no_kind, place_in_name
 from agendaparse.matching.names import differ_by_a_letter, differ_by_words, is_variant, normalise_name, spelling_rank
 from agendaparse.utils.grouping import group_by, group_pairs
 
@@ -23,6 +25,7 @@ def correct_misprints(files: Sequence[StoredFile], catalogue: Catalogue, given: 
         given: The councils that the user has named. None of them is a misprint.
     """
     _rename(files, _variants({file.own_council for file in files if file.own_council}, given))
+    _rename(files, _names_in_text(files))
     _rename(files, _misprints([file for file in files if not file.is_duplicate], catalogue, given))
 
 
@@ -42,6 +45,27 @@ def _variants(names: set[str], given: Collection[str]) -> dict[str, str]:
         if right != name:
             found[name] = right
     return found
+
+
+def _names_in_text(files: Sequence[StoredFile]) -> dict[str, str]:
+    """The better name of each council that is only read from text: "Elm Council" for "Elm Borough Council"."""
+    councils = {file.own_council for file in files if file.own_council}
+    principal = {name for name in councils if not is_local_council(name) and not name.endswith("Authority")}
+    stated = {file.own_council for file in files if file.council_from != "text"}
+    by_place = group_by(principal, place_in_name)
+    found = {}
+    for name in principal - stated:
+        same = [
+            other for other in by_place[place_in_name(name)] if _is_short_for(name, other) or _is_short_for(other, name)
+        ]
+        better = [other for other in same if other in stated] or [other for other in same if len(other) > len(name)]
+        if len(better) == 1:
+            found[name] = better[0]
+    return found
+
+
+def _is_short_for(name: str, other: str) -> bool:
+    return name != other and has_no_kind(name) and full_place_in_name(other).startswith(full_place_in_name(name))
 
 
 def _misprints(files: Sequence[StoredFile], catalogue: Catalogue, given: Collection[str]) -> dict[str, str]:

@@ -20,11 +20,12 @@ from agendaparse.archive.storage.manifest import (
 from agendaparse.archive.storage.migrations import read_part, upgrade
 from agendaparse.archive.storage.recovery import write_record
 from agendaparse.matching.exempt.appendices import exempt_appendices
+from agendaparse.models import AgendaPack
 from agendaparse.tabular.collect import Row
 from agendaparse.tabular.definitions.columns import SCHEMA_VERSION
 from agendaparse.tabular.definitions.schema import TABLES
 from agendaparse.tabular.exempt_paths import exempt_paths
-from agendaparse.tabular.meeting_context import context_of_file
+from agendaparse.tabular.meeting_context import FROM_OTHER_PAPERS, MeetingContext, context_of_file, place_of_pack
 from agendaparse.tabular.rows import file_columns, rows_of
 
 Parts = dict[str, list[pa.Table]]
@@ -76,7 +77,7 @@ def write_chunk(
             pending[name] += rows
         _convert(pending, parts, _BATCH_ROWS)
         exempt = {"exempt_paths": exempt_paths(pack), "has_exempt_appendix": bool(exempt_appendices(pack))}
-        kept.append(row | file_columns(pack, context, row.get("name")) | exempt)
+        kept.append(row | file_columns(pack, context, row.get("name")) | exempt | _place_columns(pack, context))
     _convert(pending, parts, 1)
     if not kept:
         return lost
@@ -86,6 +87,14 @@ def write_chunk(
         _carry_over(store, old, parts, packs, {row["id"] for row in kept})
     commit_tables(store, chunk, parts, replaces, run)
     return lost
+
+
+def _place_columns(pack: AgendaPack, context: MeetingContext) -> Row:
+    """The evidence from which linking decides whether a paper without a council may take that of others."""
+    if context.council_from not in (None, *FROM_OTHER_PAPERS):
+        return {"place": None, "place_is_own": None}
+    place, is_own = place_of_pack(pack) or (None, False)
+    return {"place": place, "place_is_own": is_own}
 
 
 def _convert(pending: Mapping[str, list[Row]], parts: Parts, at_least: int) -> None:
@@ -105,10 +114,16 @@ def set_council(store: Store, files: Collection[str], council: str, run: str | N
         council: The name.
         run: Token of the run that commits, from `lock.locked`.
     """
-    selected = select_files(load_catalogue(store), is_in("id", files))
-    columns = dict.fromkeys(LINKED_COLUMNS) | {"council": council, "council_from": "user"}
+    replace_council(load_catalogue(store), is_in("id", files), council, run)
+
+
+def replace_council(catalogue: Catalogue, condition: pc.Expression, council: str | None, run: str | None) -> bool:
+    """Write some files again with the user's council, or else with only what they state. Return if there were any."""
+    selected = select_files(catalogue, condition)
+    columns = dict.fromkeys(LINKED_COLUMNS) | {"council": council, "council_from": council and "user"}
     for chunk, rows in selected.items():
-        write_chunk(store, new_chunk(), [row | columns for row in rows], [chunk], run)
+        write_chunk(catalogue.store, new_chunk(), [row | columns for row in rows], [chunk], run)
+    return bool(selected)
 
 
 def remove_files(store: Store, files: Collection[str], run: str | None = None, *, packs: Collection[str] = ()) -> None:

@@ -81,6 +81,8 @@ FILES = define_table(
         ("added", TIMESTAMP, "When it was added or, if it had failed before, first parsed successfully."),
         ("notice", TEXT, "The first lines of a paper that says that a meeting was cancelled or moved; else null."),
         ("printed_council", TEXT, "The paper's own name for its council, if `council` is another form; else null."),
+        ("place", TEXT, "For a paper that gives no council, the place that it names most; else null."),
+        ("place_is_own", BOOLEAN, "For such a paper, whether it speaks of that place as its own."),
         ("url", TEXT, "Where it is published: the URL it was fetched from, or the link on a saved meeting page."),
         ("id", TEXT, "Primary key: a hash of the location and the content."),
         ("pack", TEXT, "SHA-256 of the content; null when it could not be read at all."),
