@@ -251,8 +251,9 @@ def place_of_pack(pack: AgendaPack) -> NamedPlace | None:
 
 def _text_and_subject(pack: AgendaPack) -> tuple[str, str]:
     text = "\n\n".join(section.text for section in pack.sections)
-    titles = (paper.title for paper in (*pack.reports, *pack.sections[:1]))
-    return text, " ".join(filter(None, (*titles, *(report.wards for report in pack.reports))))
+    subjects = [section.title for section in pack.sections[:1]]
+    subjects += [subject for report in pack.reports for subject in (report.title, report.wards)]
+    return text, " ".join(filter(None, subjects))
 
 
 def _place_name(council: str) -> str:

@@ -67,6 +67,16 @@ CASES = {
     "two agendas list it": (WITH_AGENDA | {"b.md": agenda(QUARLEY, "Pier Repairs")}, PLAIN, None),
     "listed, but of another place": (WITH_AGENDA, report("Pier Repairs", speaking_of("Ambry")), None),
     "a meeting's folder with a partner's paper": (WITH_AGENDA | {"q.md": MIXED["q.md"]}, report("Plans"), HARNWELL),
+    "its text has another spelling": (
+        {"o.md": minutes(council="Oak Hill Parish Council")},
+        "Oakhill Parish Council hereby gives notice of a vacancy.",
+        "Oak Hill Parish Council",
+    ),
+    "a town is not its district": (
+        {"o.md": minutes(council="Quarley Town Council")},
+        report("Plans", f"Quarley Council agrees. {speaking_of('Quarley')}"),
+        "Quarley Council",
+    ),
     "an appendix among one council's papers": (LISTING, APPENDIX, HARNWELL),
     "an appendix among two councils' papers": (MIXED | LISTING, APPENDIX, None),
     "an agenda among two councils' papers": (MIXED, agenda("", "Lamps"), None),

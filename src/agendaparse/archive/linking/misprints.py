@@ -48,24 +48,31 @@ def _variants(names: set[str], given: Collection[str]) -> dict[str, str]:
 
 
 def _names_in_text(files: Sequence[StoredFile]) -> dict[str, str]:
-    """The better name of each council that is only read from text: "Elm Council" for "Elm Borough Council"."""
+    """The better name of each council that is only read from text: one that is stated, or else a fuller one."""
     councils = {file.own_council for file in files if file.own_council}
-    principal = {name for name in councils if not is_local_council(name) and not name.endswith("Authority")}
     stated = {file.own_council for file in files if file.council_from != "text"}
-    by_place = group_by(principal, place_in_name)
+    by_initial = group_by(councils, lambda name: place_in_name(name)[:1])
     found = {}
-    for name in principal - stated:
-        same = [
-            other for other in by_place[place_in_name(name)] if _is_short_for(name, other) or _is_short_for(other, name)
-        ]
+    for name in councils - stated:
+        same = [other for other in by_initial[place_in_name(name)[:1]] if _are_forms_of_one_name(name, other)]
         better = [other for other in same if other in stated] or [other for other in same if len(other) > len(name)]
         if len(better) == 1:
             found[name] = better[0]
     return found
 
 
+def _are_forms_of_one_name(name: str, other: str) -> bool:
+    """Whether two names differ only in spaces, or one is short for the other."""
+    if normalise_name(name).replace(" ", "") == normalise_name(other).replace(" ", ""):
+        return True
+    return _is_short_for(name, other) or _is_short_for(other, name)
+
+
 def _is_short_for(name: str, other: str) -> bool:
-    return name != other and has_no_kind(name) and full_place_in_name(other).startswith(full_place_in_name(name))
+    """Whether a name is "Elm Council", and the other that of a principal council: "Elm upon Sea Borough Council"."""
+    if not has_no_kind(name) or is_local_council(other) or other.endswith("Authority"):
+        return False
+    return full_place_in_name(name) in (place_in_name(other), full_place_in_name(other))
 
 
 def _misprints(files: Sequence[StoredFile], catalogue: Catalogue, given: Collection[str]) -> dict[str, str]:

@@ -29,7 +29,7 @@ def without_withdrawn_words(reader: TableReader, packs: Collection[str]) -> pa.T
 
     rows = replace(reader, condition=None).rows()
     if reader.name == "files":
-        blank = dict.fromkeys(("appendix", "notice", "item_title", "item_id"))
+        blank = dict.fromkeys(("appendix", "notice", "place", "item_title", "item_id"))
         rows = [row | blank if row["pack"] in packs else row for row in rows]
     elif reader.name == "copies":
         rows = [row | {"differs": ["withdrawn"]} if row["pack"] in packs and row["differs"] else row for row in rows]

@@ -108,7 +108,8 @@ class _Paper:
         if declaring := {place_in_name(name): name for name in names if self._declares(name)}:
             return declaring.popitem()[1] if len(declaring) == 1 else None
         if addressed := self._addressed_place:
-            return _name_of(addressed, names) or self._name_from_address(addressed)
+            # Without any sign of its tier, it may be a parish's leaflet with the address of its county councillor.
+            return (_name_of(addressed, names) or self._name_from_address(addressed)) if self._tier else None
         names = [name for name in names if not self._is_partner(name)]
         if not names or not self._is_of_principal_council:
             return None
