@@ -5,8 +5,8 @@ import shutil
 import pytest
 
 import agendaparse
-from agendaparse.batch.progress import Progress
 from tests.archive.linking.editions import rows_of
+from tests.batch.samples import shared_engine
 from tests.matching.papers import agenda, minutes, report, tracker, unnamed
 
 pytestmark = pytest.mark.extended
@@ -40,7 +40,7 @@ def out(tmp_path_factory):
             path = root / "papers" / name
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(text, encoding="utf-8")
-        agendaparse.run_batch([root / "papers"], root / "archive", workers=1, ocr=False, progress=Progress())
+        agendaparse.run_batch([root / "papers"], root / "archive", engine=shared_engine(), ocr=False, progress=False)
     return root / "archive"
 
 

@@ -59,15 +59,6 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
     assert "\nOnly invented papers were used" in output
 
 
-SAMPLED_FILE = """
-import pytest
-
-pytestmark = [pytest.mark.extended, pytest.mark.sample(every=2)]
-
-def test_first(): ...
-def test_second(): ...
-def test_third(): ...
-"""
 SAMPLED_TESTS = """
 import pytest
 
@@ -94,16 +85,22 @@ def test_seed(seed): ...
     ("options", "expected"),
     [
         (["--all-cases"], "quick seed[0] seed[4]"),
-        (["--slow"], "first third slow seed[1] seed[3]"),
-        (["-m", "release"], "second costly seed[2] seed[5]"),
+        (["--slow"], "slow seed[1] seed[3]"),
+        (["-m", "release"], "costly seed[2] seed[5]"),
     ],
 )
 def test_each_case_is_quick_or_slow_or_kept_for_a_release(tmp_path, options, expected):
-    (tmp_path / "test_file.py").write_text(SAMPLED_FILE)
     (tmp_path / "test_some.py").write_text(SAMPLED_TESTS)
     command = [sys.executable, "-m", "pytest", "-qc", "pyproject.toml", "-p", "tests.conftest", "--collect-only"]
     output = subprocess.check_output([*command, "-p", "no:hypothesispytest", *options, tmp_path], cwd=ROOT, text=True)
     assert re.findall(r"::test_(\S+)", output) == expected.split()
+
+
+def test_a_sample_of_a_whole_file_is_refused():
+    file = SimpleNamespace(nodeid="test_pier.py")
+    item = SimpleNamespace(iter_markers_with_node=lambda _: iter([(file, pytest.mark.sample(every=2).mark)]))
+    with pytest.raises(pytest.UsageError, match=r"test_pier\.py: `sample` is for the cases of one test"):
+        markers.sample_slow_cases([item])
 
 
 @pytest.mark.parametrize(

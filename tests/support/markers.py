@@ -17,15 +17,15 @@ A test is quick unless it is marked:
     pytestmark = pytest.mark.extended    a whole file of those, which the quick runs do not even import
     @pytest.mark.sweep(every=5)          most of the generated cases of a test; these are `extended` too
     @pytest.mark.release                 a test that only `make test-release` runs
-    @pytest.mark.sample(every=5)         most of the slow cases of a test, or of a whole file; these are `release`
+    @pytest.mark.sample(every=5)         most of the slow cases of one test; these are `release`
 
 Choose by measured cost (`pytest FILE --durations=0`). The tests of a rule stay quick unless they need a slow tool.
 
 A sweep is for cases that are generated: seeds in a `range`, or the combinations of several `parametrize` marks.
 Every fifth is quick, and so is the first case with each written value.
 A sample is for many cases of one kind, such as seeds, the papers of a corpus or the releases. CI runs the first and
-every fifth after it. As `pytestmark`, it counts through a file whose tests all use one costly component, such as the
-browser. Keep `release` for costly tests that a small fault would pass, or that a cheaper test repeats.
+every fifth after it. It is refused on a file or a class, where it would always skip the same distinct tests.
+Keep `release` for costly tests that a small fault would pass, or that a cheaper test repeats.
 A test of privacy has neither mark.
 Property tests are always `extended`, because Hypothesis reads the whole source before its first example.
 
@@ -121,16 +121,18 @@ def sample_sweeps(items: list[pytest.Item]) -> None:
 
 
 def sample_slow_cases(items: list[pytest.Item]) -> None:
-    """Mark the slow cases of each sampled test or file as `release`, except for every nth."""
+    """Mark the slow cases of each sampled test as `release`, except for every nth."""
     cases_seen: Counter[str] = Counter()
     for item in items:
         marked, sample = next(item.iter_markers_with_node("sample"), (item, None))
+        if marked is not item:
+            raise pytest.UsageError(f"{marked.nodeid}: `sample` is for the cases of one test, not a file or a class.")
         if sample is None or not is_slow(item):
             continue
-        test_or_file = marked.nodeid.partition("[")[0]
-        if cases_seen[test_or_file] % sample.kwargs["every"]:
+        test = item.nodeid.partition("[")[0]
+        if cases_seen[test] % sample.kwargs["every"]:
             item.add_marker("release")
-        cases_seen[test_or_file] += 1
+        cases_seen[test] += 1
 
 
 def _written_values(item: pytest.Item) -> set[tuple]:

@@ -12,7 +12,6 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.linking.placement import place_files
 from agendaparse.archive.linking.state import LinkState, mark_unlinked
 from agendaparse.archive.linking.unnamed_councils import find_unnamed_councils
-from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import LINK_STATES, load_catalogue
 from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.archive.writing.writer import remove_files
@@ -20,6 +19,7 @@ from tests.archive.linking.linked_archive import add, linked
 from tests.archive.papers import minutes, report
 from tests.archive.small import ELMBURY
 from tests.batch.archives import assert_same
+from tests.batch.samples import shared_engine
 
 NAMES = dict(
     zip(
@@ -62,9 +62,9 @@ def councils(archive):
     return grouped(archive.tables.files.rows("pack", "name"), LinkState.load(archive.store).unnamed_packs)
 
 
-def councils_in_records(folder, papers):
+def councils_in_records(papers):
     """The same from the stored records alone. Linking the archive would write all its tables again."""
-    catalogue = load_catalogue(add(open_store(folder, create=True), papers))
+    catalogue = load_catalogue(add(MemoryStore(), papers))
     files = read_files(catalogue)
     infer_councils(files, catalogue)
     placed, schedule = place_files(files, catalogue)
@@ -189,9 +189,9 @@ CASES = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_which_meetings_are_of_one_council(tmp_path, case):
+def test_which_meetings_are_of_one_council(case):
     papers, expected = CASES[case]
-    assert councils_in_records(tmp_path, numbered(papers)) == expected
+    assert councils_in_records(numbered(papers)) == expected
 
 
 @pytest.mark.parametrize(
@@ -204,12 +204,12 @@ def test_which_meetings_are_of_one_council(tmp_path, case):
         ("minutes/june_2030", "draft/july_2030", "01"),
     ],
 )
-def test_another_folder_counts_against_unless_it_is_for_a_committee_or_date(tmp_path, first, second, expected):
+def test_another_folder_counts_against_unless_it_is_for_a_committee_or_date(first, second, expected):
     papers = {
         f"/papers/{first}/0.md": held("abcde", WASTE if first == "town" else "Cabinet", postcode=HALL),
         f"/papers/{second}/1.md": held("abfgh", PLANNING, "July", HALL),
     }
-    assert councils_in_records(tmp_path, papers) == expected
+    assert councils_in_records(papers) == expected
 
 
 @pytest.mark.parametrize(
@@ -337,7 +337,7 @@ def test_an_archive_that_earlier_rules_linked_gains_the_links_without_parsing(tm
     papers.mkdir()
     for number, text in enumerate(TWO_COUNCILS):
         (papers / f"{number}.md").write_text(text, encoding="utf-8")
-    agendaparse.run_batch(papers, folder, workers=1)
+    agendaparse.run_batch(papers, folder, engine=shared_engine())
     store = agendaparse.open_archive(folder).store
     with monkeypatch.context() as patch:  # link it again as the earlier rules did
         patch.setattr("agendaparse.archive.linking.unnamed_councils._councils", lambda _: ())
@@ -348,5 +348,5 @@ def test_an_archive_that_earlier_rules_linked_gains_the_links_without_parsing(tm
     store.write(name, json.dumps(state | {"revision": 20}).encode())
     assert len(agendaparse.open_archive(folder).person("Ann Ash")) == 2
 
-    assert agendaparse.run_batch(papers, folder, workers=1).parsed == 0
+    assert agendaparse.run_batch(papers, folder, engine=shared_engine()).parsed == 0
     assert len(agendaparse.open_archive(folder).tables.persons) == 6
