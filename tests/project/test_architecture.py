@@ -41,7 +41,7 @@ def test_there_is_no_import_cycle() -> None:
 GENERAL = {"utils", "runtime", "diagnostics", "grammar"}  # every other package may import these
 STAGES = {"document", "readers", "layout", "split", "extractors"}
 PARSING = {*STAGES, "models", "matching", "model_reader", "pipeline", "corrections"}
-OUTPUTS = {"models", "matching", "exporters", "tabular", "display"}
+OUTPUTS = {"models", "matching", "exporters", "tabular", "figures", "display"}
 MAY_IMPORT = {
     "models": set(),
     "document": set(),
@@ -55,6 +55,7 @@ MAY_IMPORT = {
     "corrections": {"models", "matching", "readers", "pipeline"},
     "exporters": {"models", "matching", "document", "readers"},
     "tabular": {"models", "matching", "exporters"},
+    "figures": {"models", "exporters", "tabular"},
     "display": {"models", "matching", "exporters", "tabular"},
     "archive": (PARSING | OUTPUTS) - {"layout", "split", "extractors"},
     "inspection": PARSING | OUTPUTS | {"archive"},

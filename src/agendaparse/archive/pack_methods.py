@@ -8,9 +8,12 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from agendaparse.archive.open import archive_needed
+from agendaparse.display.figure_views import FoundFigures
 from agendaparse.errors import UsageError
-from agendaparse.models import AgendaPack, Figure
-from agendaparse.tabular.figures import FigureMaker, checked_year, figures_of
+from agendaparse.figures.arguments import check_unit, checked_year, phrases_for
+from agendaparse.figures.records import figures_of
+from agendaparse.models import AgendaPack
+from agendaparse.models.figure import FigureUnit
 from agendaparse.tabular.list_frames import LISTED_TABLES
 from agendaparse.tabular.table_names import TABLE_OF_FIELD
 
@@ -59,21 +62,23 @@ def search(pack: AgendaPack, words: str, kind: str | None, limit: float | None) 
     return search_pack(pack, words, kind, limit)
 
 
-def figures(pack: AgendaPack, words: str | None, year: str | None) -> list[Figure]:
+def figures(pack: AgendaPack, words: str | None, year: str | None, unit: FigureUnit) -> FoundFigures:
     """See `AgendaPack.figures`."""
     year = checked_year(year)
+    check_unit(unit)
     if pack.parts is not None and "sections" not in pack.parts:
         raise UsageError(
             "The pack has no figures, because it was parsed without its full text.",
             remedy='Parse it without `parts`, or add "sections" to them.',
         )
     if words is None:
-        return [figure for figure in figures_of(pack) if year in (None, figure.year)]
-    with archive_needed("Searches"):
-        from agendaparse.archive.query.search.figure_ranking import FigureQuery
-    candidates = FigureQuery(search(pack, words, None, 1).query, year).candidates(pack)
-    maker = FigureMaker(pack)
-    return [maker.figure(block, printed) for _, block, printed in candidates]
+        found = [figure for figure in figures_of(pack, unit) if year in (None, figure.year)]
+    else:
+        with archive_needed("Searches"):
+            from agendaparse.archive.query.search.figure_ranking import FigureQuery
+            from agendaparse.archive.query.search.pack_figures import find_in_pack
+        found = find_in_pack(pack, FigureQuery(search(pack, words, None, 1).query, year, unit))
+    return FoundFigures(found, words, phrases_for(year, unit))
 
 
 def export(

@@ -23,7 +23,7 @@ from agendaparse.archive.query.meeting_lists import ArchivedMeetings, list_meeti
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import find_people
 from agendaparse.archive.query.persons import ArchivedPerson
-from agendaparse.archive.query.search.figures import figures_near_hits
+from agendaparse.archive.query.search.hit_views import filter_phrases
 from agendaparse.archive.query.search.hits import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
@@ -43,17 +43,19 @@ from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run
 from agendaparse.archive.storage.profiles import stored_profiles
 from agendaparse.archive.syncing import load_without_repeats
+from agendaparse.display.figure_views import FoundFigures
 from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.figures.arguments import check_unit, checked_year, phrases_for
 from agendaparse.models import AgendaPack, Figure, Record, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.citation import Citation
+from agendaparse.models.figure import FigureUnit
 from agendaparse.models.guesses import CALLS_OF_ARCHIVE, no_attribute
 from agendaparse.models.lists import RecordList, Result
 from agendaparse.readers.source import Source, open_source
 from agendaparse.runtime.arguments import checks_types
 from agendaparse.tabular.definitions.schema import TABLES
-from agendaparse.tabular.figures import checked_year
 from agendaparse.utils.advice import warn_caller
 
 if TYPE_CHECKING:
@@ -294,6 +296,7 @@ class Archive(Result):
         words: str,
         *,
         year: str | None = None,
+        unit: FigureUnit = "£",
         council: str | None = None,
         committee: str | None = None,
         since: dt.date | str | None = None,
@@ -309,12 +312,13 @@ class Archive(Result):
         Args:
             words: Words that a sum has in its label or in a title above it, as for `search`.
             year: Leave out the sums that name another financial year than this, such as "2026/27".
+            unit: "%" finds percentages instead.
             council: Only councils whose name has these words.
             committee: Only committees whose name has these words.
             since: Earliest meeting date.
             until: Latest meeting date.
             kind: Only sums in this kind of text, such as "recommendation" or "table".
-            limit: Maximum number of figures. Only that many papers with candidates are read, best hits first.
+            limit: Maximum number of figures.
             since_run: Only the papers that the last run of `batch` added.
             all_editions: Also search the editions that a later file was saved over.
             progress: Called while the index is built, with the number of chunks done and the total.
@@ -326,11 +330,12 @@ class Archive(Result):
             UsageError: `year` is not a financial year, or the search is invalid.
         """
         year = checked_year(year)
+        check_unit(unit)
         filters = Filters(council, committee, *_period(since, until), kind, self._added(since_run), all_editions)
-        hits = self._searcher().search(words, filters, None, progress, near=False)
-        if not hits:
+        found = self._searcher().figures(words, year, unit, filters, limit, progress)
+        if not found:
             self._check_names("paragraphs", council, committee)
-        return RecordList.of(Figure, figures_near_hits(self.tables, hits, year, filters, limit))
+        return FoundFigures(found, words, [*phrases_for(year, unit), *filter_phrases(filters)])
 
     def _check_names(self, table: str, council: str | None, committee: str | None = None) -> bool:
         """Warn, and return True, if no meeting and no row of a table has a name. A paper may have no meeting."""

@@ -6,7 +6,6 @@ from typing import Any
 
 from agendaparse.display.status import ARROWS, status_word
 from agendaparse.display.view import (
-    Cell,
     DisplayTable,
     Line,
     SymbolCell,
@@ -16,16 +15,12 @@ from agendaparse.display.view import (
 from agendaparse.display.wording import (
     FROM_PICTURE,
     attendee,
-    body_name,
-    citation_line,
     cited,
     cited_row,
     commentary_line,
     declarer,
-    in_pounds,
     interest_details,
     joined,
-    short_date,
 )
 from agendaparse.models import (
     Action,
@@ -34,7 +29,6 @@ from agendaparse.models import (
     Attendance,
     Declaration,
     Diagnostic,
-    Figure,
     Member,
     MinuteParagraph,
     RagRow,
@@ -205,20 +199,6 @@ def _chunks_table(chunks: Sequence[TextChunk]) -> DisplayTable:
     return DisplayTable((*names, "text"), rows)
 
 
-def _figures_table(figures: Sequence[Figure]) -> DisplayTable:
-    """Figures with their pages or, if they are from several files, with their meetings and files."""
-    has_one_file = len({figure.citation.pack for figure in figures}) == 1
-    rows: list[Sequence[Cell]] = []
-    for figure in figures:
-        amount = f"{figure.text} (scale unclear)" if figure.pounds is None else in_pounds(figure.pounds)
-        flags = ("exempt" if figure.exempt else None, FROM_PICTURE if figure.from_picture else None)
-        words = [Line(shortened(figure.label)), Line(joined((figure.title, *flags)), "faint")]
-        meeting = joined((figure.council, body_name(figure.committee, figure.council), short_date(figure.date)))
-        source = cited(figure.where) if has_one_file else [Line(meeting), citation_line(figure.citation)]
-        rows.append((amount, figure.year, words, source))
-    return DisplayTable(("pounds", "year", "label", ""), rows)
-
-
 _TABLES: dict[type, Callable[[Any], DisplayTable]] = {
     AgendaItem: agenda_table,
     Member: members_table,
@@ -232,5 +212,4 @@ _TABLES: dict[type, Callable[[Any], DisplayTable]] = {
     MinuteParagraph: _paragraphs_table,
     ReportParagraph: _report_paragraphs_table,
     TextChunk: _chunks_table,
-    Figure: _figures_table,
 }

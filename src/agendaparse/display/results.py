@@ -4,6 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import singledispatch
 from typing import Any
 
+from agendaparse.display.figure_views import figures_view
 from agendaparse.display.minutes_views import business_list_view, items_view
 from agendaparse.display.pack_views import part_of
 from agendaparse.display.record_tables import table_of
@@ -25,6 +26,7 @@ from agendaparse.display.view import (
 from agendaparse.display.wording import citation_line, cited, cited_row, joined
 from agendaparse.models import (
     AgendaItem,
+    Figure,
     MinuteItem,
     Minutes,
     Motion,
@@ -81,6 +83,8 @@ def view_of_several(first: object, records: Sequence[Any]) -> DisplayPart:
         return business_list_view(records)
     if isinstance(first, Recommendation):
         return recommendations_view(records)
+    if isinstance(first, Figure):
+        return figures_view(records)
     shown = records[:MAX_ROWS]
     table = table_of(shown) or _fields_table(shown)
     if isinstance(shown[0], InMinute):

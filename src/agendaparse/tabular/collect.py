@@ -7,7 +7,7 @@ from typing import Any, Final
 from agendaparse import models
 from agendaparse.exporters.full_text.passages import evidence_of_rows
 from agendaparse.grammar.names.keys import person_key
-from agendaparse.grammar.tables.cell_labels import label_rows
+from agendaparse.grammar.tables.cell_labels import caption_of, label_rows
 from agendaparse.grammar.tables.money_columns import heading_subject, read_money
 from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models.common import line_span
@@ -188,7 +188,7 @@ class RowNode:
         row_evidence = _evidence_by_row(table, block) or _pages_by_row(table, block, self.printed)
         headers = dict(enumerate(table.columns))
         money = list(read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title)))
-        names = label_rows(table.columns, table.rows)
+        names = label_rows(table.columns, table.rows, caption_of(table.title, lead_in))
         title = table.title or self.title
         lists_payments = any(cell.payment for cells in money for cell in cells)
         for index, (row, cells) in enumerate(zip(table.rows, money, strict=True)):
@@ -206,7 +206,7 @@ class RowNode:
                     pounds=amount and amount.pounds, is_total=total, is_payment=payment, row_text=row_text,
                     record_table=self.table, record=self.record, colour=colours.get(column),
                     from_picture=table.from_picture,
-                    figure_label=amount and names[index].label(column), year=amount and names[index].year(column),
+                    figure_label=amount and names[index].label(column), year=amount and names[index].years[column],
                 )  # fmt: skip
 
 

@@ -6,6 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.query.search.index_file import remove_indexes
 from agendaparse.archive.query.views.figures import StoredPapers
 from agendaparse.archive.storage.migrations import upgrade
 from agendaparse.archive.writing.writer import write_chunk
@@ -17,7 +18,7 @@ Minutes of the Cabinet held on {day} February 2031
 
 ## 1. Budget
 
-A rise of £10.00 in the Band D tax was proposed. The Band D tax for 2030/31 was £290.00.
+A rise of £10.00 in the Band D tax was proposed. The Band D tax for 2030/31 was £290.00. Dues rise by 3%.
 
 | Item | 2030/31 £000 | 2031/32 £000 |
 | --- | --- | --- |
@@ -25,6 +26,8 @@ A rise of £10.00 in the Band D tax was proposed. The Band D tax for 2030/31 was
 | Grants | 4,480 | 4,505 |
 
 RESOLVED that the Band D tax for 2031/32 be £{tax}.
+
+The bottom line is £22.31m.
 
 ## 2. Sale of the Pier (Exempt)
 
@@ -112,20 +115,54 @@ def test_cells_have_labels_and_years_even_if_they_were_stored_without(archive):
     assert upgrade("table_cells", cells.drop_columns(["figure_label", "year"])).equals(cells)
 
 
-def test_a_limit_reads_few_papers_and_does_not_count_those_without_candidates(tmp_path, monkeypatch):
-    earlier = "| Item | 2029/30 £ |\n| --- | --- |\n| Mooring dues, mooring dues | 4 |\n| Mooring dues | 5 |"
-    texts = [earlier, "Mooring dues were £6 in 2029/30.", "Mooring dues were noted."]
-    texts += [f"After a long debate, the mooring dues for 2031/32 were set at £{pounds}." for pounds in (7, 8, 9)]
-    papers = {f"{day}.md": minutes(("Pier", text), date=f"{day} June 2030") for day, text in enumerate(texts, 1)}
-    archive = archive_of(tmp_path, papers)
-    loaded = []
-    load = StoredPapers.load
-    monkeypatch.setattr(StoredPapers, "load", lambda self, sha256: loaded.append(sha256) or load(self, sha256))
-    assert [figure.year for figure in archive.figures("mooring dues", year="2031/32", limit=1)] == ["2031/32"]
-    assert len(loaded) <= 2
-    loaded.clear()
-    assert len(archive.figures("mooring dues", year="2031/32")) == 3
-    assert len(loaded) == 4
+def test_a_query_reads_no_stored_result_once_the_figures_are_indexed(archive, monkeypatch):
+    found = archive.figures("band d")
+    monkeypatch.delattr(StoredPapers, "load_alone")
+    assert agendaparse.open_archive(archive.store.url).figures("band d") == found
+
+
+@pytest.mark.parametrize(
+    ("words", "year", "unit"), [("band d", "2031/32", "£"), ("dues", None, "%"), ("bid", None, "£")]
+)
+def test_an_archive_gives_the_same_records_as_a_pack(archive, words, year, unit):
+    pack = agendaparse.parse(PAPERS["harnwell.md"].encode(), name="harnwell.md")
+    found = archive.figures(words, year=year, unit=unit, council="Harnwell")
+    assert found
+    assert found == pack.figures(words, year=year, unit=unit)
+
+
+def test_an_archive_finds_an_amount_where_it_has_its_year(archive):
+    found = archive.figures("bottom line", year="2031/32", council="Harnwell")
+    assert [figure.text for figure in found] == ["22,310", "£22.31m"]
+
+
+def test_a_page_does_not_repeat_a_word_that_only_an_exempt_figure_has(archive):
+    assert "bid" not in archive.figures("bid OR grants").to_html().partition("</title>")[0]
+
+
+def test_a_report_that_was_published_again_gives_its_figures_once(tmp_path):
+    report = (
+        "# Quarley Borough Council\n\nReport to: Cabinet\n\nDate: 4 June 2030\n\nTitle: Harbour Dues\n\n"
+        "Report of: Director of Finance\n\n## 1. Recommendation\n\n1.1 That the mooring dues be set at £310.\n\n"
+        "## 2. Background\n\n2.1 The harbour has had a mild winter, and little dredging was needed.\n"
+    )
+    agenda = "# Quarley Borough Council\n\n# Cabinet\n\nAgenda for the meeting on 4 June 2030\n\n1. Harbour Dues"
+    other = report.replace("Harbour Dues", "Lamps").replace("mooring dues", "lamp fees").replace("harbour", "town")
+    archive = archive_of(tmp_path, {"pack.md": f"{agenda}\n\n{report}", "later.md": f"{report}\n{other}"})
+    assert archive.tables.copies.rows("whole_file") == [{"whole_file": False}]
+    assert len(archive.figures("mooring dues")) == 1
+    assert len(archive.figures("mooring dues", all_editions=True)) == 2
+
+
+def test_the_index_follows_the_papers_and_can_be_deleted(tmp_path):
+    archive = archive_of(tmp_path, {"a.md": minutes(("Pier", "Mooring dues are £7."))})
+    assert [figure.pounds for figure in archive.figures("dues")] == [7]
+    later = archive_of(tmp_path, {"b.md": minutes(("Pier", "Mooring dues are £8."), date="9 July 2030")})
+    assert sorted(figure.pounds for figure in later.figures("dues")) == [7, 8]
+    archive.close()
+    later.close()
+    remove_indexes(later.store)
+    assert len(agendaparse.open_archive(later.store.url).figures("dues")) == 2
 
 
 def test_the_list_of_tables_reads_no_stored_result(archive, monkeypatch):

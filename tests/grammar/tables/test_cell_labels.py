@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.grammar.tables.cell_labels import label_rows
+from agendaparse.grammar.tables.cell_labels import caption_of, label_rows
 
 LONG = "Licences for boats" + ", whatever their size" * 6
 
@@ -34,9 +34,65 @@ LONG = "Licences for boats" + ", whatever their size" * 6
         ("Item|2030/31 Net|VAT|2031/32 Net|VAT;Piers|5|1|10|2", "Piers · 2031/32 VAT", "2031/32"),
         ("Item|2030/31|2031/32|Total;Piers|5|5|10", "Piers · Total", None),
         ("Item|2030/31|Growth|2031/32|Total;Piers|5|1|6|11", "Piers · Total", None),
+        ("Item|2031/32|2032/33|Total;Loan of 2030/31|5|5|10", "Loan of 2030/31 · Total", None),
+        ("Year|2031/32 plan|2032/33 plan|Dues £;2030/31|5|5|10", "2030/31 · Dues £", "2030/31"),
+        ("Item|2030.31;Piers|5", "Piers · 2030.31", "2030/31"),
+        ("Year|Dues £;2030.31|5", "2030.31 · Dues £", "2030/31"),
+        ("Fund|31 March 2031 £m;Piers|5", "Piers · 31 March 2031 £m", "2030/31"),
+        ("Fund|Spent to 31 March 2031;Piers|5", "Piers · Spent to 31 March 2031", None),
+        ("Item|£;Balance at 31.3.31|5", "Balance at 31.3.31 · £", "2030/31"),
+        ("Item|£;2030/31|;Piers|5", "Piers · £", "2030/31"),
+        (f"|Item|£;(a)|{LONG} since 2029/30 and in 2030/31|5", f"(a) · {LONG} since 2029/30 and in 2030/31 · £", None),
+        (f"Item|£;{LONG} in 2030/31|5", f"{LONG} in 2030/31 · £", None),
+        ("Bedrooms|Rent;1|£96;2|£108", "Bedrooms 2 · Rent", None),
+        ("Type|Bedrooms|Rent;Flat|1|£96;Flat|2|£108", "Flat · Bedrooms 2 · Rent", None),
+        ("Net|VAT;10|2;20|4", "VAT", None),
+        ("2030/31|2031/32;10|2;20|4", "2031/32", "2031/32"),
     ],
 )
 def test_a_cell_is_named_by_its_row_and_column(table, label, year):
     headers, *rows = (row.split("|") for row in table.split(";"))
     last = label_rows(headers, rows)[-1]
-    assert (last.label(len(headers) - 1), last.year(len(headers) - 1)) == (label, year)
+    assert (last.label(len(headers) - 1), last.years[-1]) == (label, year)
+
+
+def labelled(table, caption=None):
+    headers, *rows = (row.split("|") for row in table.split(";"))
+    return label_rows(headers, rows, caption)
+
+
+def test_words_after_the_figure_name_a_numbered_clause():
+    assert labelled("||;(a)|£900|being the gross cost")[0].label(1) == "(a) · being the gross cost"
+
+
+@pytest.mark.parametrize(
+    ("caption", "table", "year"),
+    [
+        ("Table 2: Dues 2030/31", "Item|£;Piers|5", "2030/31"),
+        ("Dues 2030/31", "Item|Budget 2030/31|Variance;Piers|5|1", "2030/31"),
+        (None, "Dues 2030/31|£;Piers|5", "2030/31"),
+        ("Dues 2030/31", "Item|£;Arrears of 2029/30|5", "2029/30"),
+        ("Dues 2030/31 and 2031/32", "Item|£;Piers|5", None),
+        ("Dues from 2030/31", "Item|£;Piers|5", None),
+        ("Dues over five years, 2030/31", "Item|£;Piers|5", None),
+        ("Dues 2030/31", "Item|2030/31|2031/32|Total;Piers|5|5|10", None),
+        ("Dues 2030/31", "Item|New|Current;Piers|5|4", None),
+        ("Dues 2030/31", "Item|£;2029/30|4;2030/31|5;Total|9", None),
+    ],
+)
+def test_a_cell_has_the_only_year_of_its_caption(caption, table, year):
+    assert labelled(table, caption)[-1].years[-1] == year
+
+
+def test_a_group_ends_at_its_total():
+    rows = labelled("Item|£;Income|;Dues|4;Total income|4;Net cost|1;Spending|;Piers|5")
+    assert [row.group for row in rows] == ["", "Income", "", "", "", "Spending"]
+
+
+@pytest.mark.parametrize(
+    ("above", "introduces"),
+    [("The dues are:", True), ("The dues are shown below.", True), ("Dues", True), ("Dues rose in 2030/31.", False)],
+)
+def test_a_sentence_is_a_caption_only_if_it_introduces_the_table(above, introduces):
+    assert caption_of(None, above) == (above if introduces else None)
+    assert caption_of("Table 1", above) == "Table 1"

@@ -31,6 +31,9 @@ MILLIONS = ("£m", "21.2", "4.4", "16.8")
         (THOUSANDS, "Investment properties", "310", 310_000),
         (THOUSANDS, "Lamps", "12.5", 12_500),
         (THOUSANDS, "Band D council tax", "£1.2m", 1_200_000),
+        (MILLIONS, "Debt to income ratio", "3.8", "not money"),
+        (MILLIONS, "Interest cover (times)", "3.8", "not money"),
+        (MILLIONS, "Levy of 0.2p in the £", "2.4", 2_400_000),
         (MILLIONS, "Lamps", "0.25", 250_000),
     ],
 )

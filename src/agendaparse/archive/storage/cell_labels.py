@@ -30,6 +30,6 @@ def with_labels(cells: pa.Table) -> pa.Table:
         for cell in table:
             is_number = cell["number"] is not None
             labels.append(names[cell["row"]].label(cell["column"]) if is_number else None)
-            years.append(names[cell["row"]].year(cell["column"]) if is_number else None)
+            years.append(names[cell["row"]].years[cell["column"]] if is_number else None)
     cells = cells.append_column("figure_label", pa.array(labels, pa.string()))
     return cells.append_column("year", pa.array(years, pa.string()))

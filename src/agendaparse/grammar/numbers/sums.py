@@ -1,4 +1,4 @@
-"""Find the sums of money in running text."""
+"""Find the sums of money and the percentages in running text."""
 
 from itertools import pairwise
 from typing import NamedTuple
@@ -37,7 +37,8 @@ _IN_SENTENCE = regex.compile(  # the word before a sum that is not an entry of a
                    | approximately | totall(?:ing|ed) | cost(?:s|ing)? | worth | borrow\w* | invest\w* | spend ) \ """
 )
 _NEXT_PAYMENT = regex.compile(r"(?:[,;]| and) £")
-_MINUS = regex.compile(r"(?r)(?<![^\s(])(?<![\dmk] )[-−]")  # unlike the dash of "£1m -£2m"
+_MINUS = regex.compile(r"(?r)(?<![^\s(])(?<![\dmk] )[-−–]")  # unlike the dash of "£1m -£2m"
+_MINUS_ON_LINE_ABOVE = regex.compile(r"(?r)(?<=\(|\b(?:of|by|at|is|to) )[-−] ")  # Word breaks a line after a hyphen
 _NEGATIVE = regex.compile(  # "£(0.5)m", "£-300"
     rf"(?i)£(?:\(\d[\d,.]{{0,15}}(?:{SCALE_WORD})?\)|[-−]\d(?:[\d,.]{{0,15}}\d)?)(?:(?:{SCALE_WORD})\b)?"
 )
@@ -45,15 +46,28 @@ _UNKNOWN_SCALE = regex.compile(r"(?i)(?:b|mm|tn| ?mill?|[- ]?(?:trillion|miliwn|
 _PERCENTAGE = regex.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,6})?(?=\s?(?:%|per\s?cent))")
 _PENCE = regex.compile(r"(?<![\d.,£])\d{1,2}(?=p\b(?!\.m)|\spence\b)")
 _PENCE_IN_FULL = regex.compile(rf"({_PENCE.pattern})(?:p|\spence)")
+_SUM_IN_PENCE = regex.compile(
+    r"""(?x) (?<! [\w.,/:£] | £\  | \d[bB]\  )          # not "£1.50p", nor a home for four people, "2b 4p"
+    (?P<number> \d{1,2} (?:\.\d{1,3})? )
+    (?: p\b (?! \.\p{L} | \ m\b ) | \ pence\b )          # "60p", "49.9 pence", but not "7p.m."
+    """
+)
+_SIGNED_PERCENTAGE = regex.compile(
+    r"""(?x) (?: (?<! [^\s(] | [\d%]\  ) (?P<minus> [-−–] )         # "-2%", but not "1% -2%"
+               | (?<! [\w.,] | \d/ | 20\d\d[-–] ) )                 # nor the header "2030/31 % change"
+    (?P<number> \d{1,3} (?:\.\d{1,6})? )
+    (?: % (?![0-9A-F]{2}) | \s% (?!$) | \s? (?i: per\s?cent ) \b )  # nor "a%20b" or "Year 1 %"
+    """
+)
 _RANGE = regex.compile(r"(?P<dash>[-–])|\s(?:[-–]|to|and)\s")
 
 
-class Sum(NamedTuple):
-    """A sum of money in a text, from one offset up to another. `pounds` is None if its scale is not known."""
+class Mention(NamedTuple):
+    """A sum or a percentage in a text, from one offset up to another. `amount` is None if its scale is not known."""
 
     start: int
     end: int
-    pounds: float | None
+    amount: float | None
 
 
 def may_have_sum(text: str) -> bool:
@@ -69,32 +83,40 @@ def sums_in(text: str | None) -> list[float]:
     return [_pounds(found, scale) for found, scale in _with_scales(text or "")]
 
 
-def find_sums(text: str) -> list[Sum]:
-    """Return the same sums with their places and signs, and also those such as "£(0.5)m". "£000" is only a unit."""
-    sums = []
+def find_sums(text: str) -> list[Mention]:
+    """Return the same sums with their places and signs, and those such as "£(0.5)m" or "60p". "£000" is only a unit."""
+    sums = [Mention(*found.span(), round(float(found["number"]) / 100, 5)) for found in _SUM_IN_PENCE.finditer(text)]
     for found, scale in _with_scales(text):
         if found["whole"].startswith("00"):
             continue
         pounds = _pounds(found, scale)
         if not scale and (unknown := _UNKNOWN_SCALE.match(text, found.end())):
-            sums.append(Sum(found.start(), unknown.end(), None))
-        elif _has_minus(found, scale):
-            sums.append(Sum(found.start() - 1, found.end(), -pounds))
+            sums.append(Mention(found.start(), unknown.end(), None))
+        elif minus := _minus_before(found, scale):
+            sums.append(Mention(minus.start(), found.end(), -pounds))
         else:
-            sums.append(Sum(*found.span(), pounds))
+            sums.append(Mention(*found.span(), pounds))
     for found in _NEGATIVE.finditer(text):
         if amount := read_amount(found[0]):
-            sums.append(Sum(*found.span(), amount.pounds))
+            sums.append(Mention(*found.span(), amount.pounds))
     return sorted(sums, key=lambda found: found.start)
 
 
-def _has_minus(found: regex.Match[str], scale: str) -> bool:
-    """Whether a dash before a sum is its sign. Between a name and plain pounds it is punctuation: "Hall hire -£45"."""
+def find_percentages(text: str) -> list[Mention]:
+    """Return the percentages of a text, with their places and signs."""
+    return [
+        Mention(*found.span(), -float(found["number"]) if found["minus"] else float(found["number"]))
+        for found in _SIGNED_PERCENTAGE.finditer(text)
+    ]
+
+
+def _minus_before(found: regex.Match[str], scale: str) -> regex.Match[str] | None:
+    """The dash that is the sign of a sum. Between a name and plain pounds it is punctuation: "Hall hire -£45"."""
     text = found.string
     if not (minus := _MINUS.match(text, 0, found.start())):
-        return False
-    is_entry = minus[0] == "-" and not scale and text.endswith(" ", 0, minus.start())
-    return not is_entry or _IN_SENTENCE.match(text, 0, minus.start()) is not None
+        return _MINUS_ON_LINE_ABOVE.match(text, 0, found.start()) if scale else None
+    is_entry = minus[0] != "−" and not scale and text.endswith(" ", 0, minus.start())
+    return minus if not is_entry or _IN_SENTENCE.match(text, 0, minus.start()) else None
 
 
 def _with_scales(text: str) -> list[tuple[regex.Match[str], str]]:

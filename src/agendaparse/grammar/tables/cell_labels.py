@@ -2,16 +2,17 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from functools import lru_cache
+from functools import cache, lru_cache
 from itertools import pairwise, zip_longest
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import read_amount
-from agendaparse.grammar.numbers.sum_clauses import names_other_time
 from agendaparse.grammar.numbers.units import names_unit
-from agendaparse.grammar.numbers.years import find_periods, year_of
-from agendaparse.grammar.tables.money_columns import is_row_of_units
+from agendaparse.grammar.numbers.years import find_periods
+from agendaparse.grammar.tables.cell_years import CALENDAR_YEAR, time_in, time_of_row, year_of_table, years_of_row
+from agendaparse.grammar.tables.money_columns import is_row_of_units, names_money
+from agendaparse.grammar.tables.payments import is_total_label
 from agendaparse.grammar.tables.row_units import MAX_LABEL_CHARS
 
 SEPARATOR = " · "
@@ -19,39 +20,72 @@ MAX_CODE_CHARS = 2  # of a row's name that means nothing without its header: "D"
 
 _NO_WORDS = regex.compile(r"(?i)\W*|n/?a|nil|tb[ac]")
 _FLAG = regex.compile(r"(?i)[a-z]|yes|no")
-_CALENDAR_YEAR = regex.compile(r"(?:19|20)\d\d")
+_CLAUSE_LABEL = regex.compile(r"\(\w{1,4}\)")
+_SMALL_NUMBER = regex.compile(r"\d{1,3}")
+_INTRODUCES = regex.compile(r"(?i)\b(?:tables?|below|follow(?:s|ing))\b|[^.!?’”\"')]$")  # or it has no full stop
 
 
 class RowLabel(NamedTuple):
-    """The words of a row, and the headers that it is under."""
+    """The words of a row, the heading of its group, and the header and the financial year of each of its cells."""
 
     words: str
+    group: str
     headers: Sequence[str]
-
-    def header(self, column: int) -> str:
-        """Return the header of a column, which may be empty."""
-        return self.headers[column] if column < len(self.headers) else ""
+    years: Sequence[str | None]
 
     def label(self, column: int) -> str:
         """Return what a cell is called: "Net budget · 2026/27 £000"."""
-        return SEPARATOR.join(filter(None, (self.words, self.header(column))))
-
-    def year(self, column: int) -> str | None:
-        """Return the financial year that a cell's column names or, if that names no time, its row."""
-        names_time, year = _time_in(self.header(column))
-        return year if names_time else _time_in(self.words)[1]
+        return SEPARATOR.join(filter(None, (self.words, self.headers[column])))
 
 
-def label_rows(headers: Sequence[str], rows: Sequence[Sequence[str]]) -> list[RowLabel]:
+def caption_of(title: str | None, sentence_above: str | None) -> str | None:
+    """Return a table's title, or else the sentence above it if that introduces it."""
+    return title or (sentence_above if sentence_above and _INTRODUCES.search(sentence_above) else None)
+
+
+def label_rows(headers: Sequence[str], rows: Sequence[Sequence[str]], caption: str | None = None) -> list[RowLabel]:
     """Return the label of each row. Words that several rows share follow the heading of their group."""
+    headers = [*headers, *[""] * (max(map(len, rows), default=0) - len(headers))]
     starts = [_first_figure(row) for row in rows]
-    names = [_name(row, start, headers) for row, start in zip(rows, starts, strict=True)]
+    names = _names(headers, rows, starts)
+    groups = list(_groups(rows, starts))
+    open_groups = list(_until_totals(groups, names))
+    row_headers = list(_headers(headers, rows, starts))
+    times = list(map(time_of_row, names, open_groups, strict=True))
+    captions = [caption or "", *(headers[:1] if 0 not in starts else ())]
+    table_year = year_of_table(captions, {header for own in set(row_headers) for header in own[1:]}, times)
+    years = cache(years_of_row)
     counts = Counter(names)
     labels = []
-    for name, group, current in zip(names, _groups(rows, starts), _headers(headers, rows, starts), strict=True):
+    for name, group, open_group, own_headers, time in zip(names, groups, open_groups, row_headers, times, strict=True):
         needs_group = group and group != name and (counts[name] > 1 or not name)
-        labels.append(RowLabel(SEPARATOR.join(filter(None, (group, name))) if needs_group else name, current))
+        words = SEPARATOR.join(filter(None, (group, name))) if needs_group else name
+        labels.append(RowLabel(words, open_group, own_headers, years(own_headers, time, table_year)))
     return labels
+
+
+def _names(headers: Sequence[str], rows: Sequence[Sequence[str]], starts: Sequence[int | None]) -> list[str]:
+    """The name of each row. If its words do not tell it from the others, its numbers do: "Bedrooms 2"."""
+    names = [_name(row, start, headers) for row, start in zip(rows, starts, strict=True)]
+    counts = Counter(names)
+    column = _column_of_numbered_names(headers, rows, starts)
+    for index, (row, name, start) in enumerate(zip(rows, names, starts, strict=True)):
+        if start is not None and start == column and (counts[name] > 1 or not name):
+            names[index] = SEPARATOR.join(filter(None, (name, f"{headers[start]} {row[start]}".lstrip())))
+    return names
+
+
+def _column_of_numbered_names(
+    headers: Sequence[str], rows: Sequence[Sequence[str]], starts: Sequence[int | None]
+) -> int | None:
+    """The first column of numbers, if they are small and plain, more follow, and its header is not that of money."""
+    column = min((start for start in starts if start is not None), default=None)
+    if column is None or names_money(headers[column]) or time_in(headers[column]).is_named:
+        return None
+    numbered = [row for row, start in zip(rows, starts, strict=True) if start == column]
+    if not all(_SMALL_NUMBER.fullmatch(row[column]) for row in numbered):
+        return None
+    return column if any(read_amount(text) for row in numbered for text in row[column + 1 :]) else None
 
 
 def _first_figure(row: Sequence[str]) -> int | None:
@@ -59,8 +93,10 @@ def _first_figure(row: Sequence[str]) -> int | None:
     numbers = [column for column, text in enumerate(row) if read_amount(text)]
     if not numbers or names_unit(row[numbers[0]]):  # "£000"
         return None
-    if len(numbers) > 1 and numbers[0] == 0 and (any(row[1 : numbers[1]]) or _CALENDAR_YEAR.fullmatch(row[0])):
-        return numbers[1]
+    if len(numbers) > 1 and numbers[0] == 0:
+        is_year = CALENDAR_YEAR.fullmatch(row[0]) or time_in(row[0]).year
+        if is_year or any(row[1 : numbers[1]]):
+            return numbers[1]
     return numbers[0]
 
 
@@ -72,8 +108,10 @@ def _name(row: Sequence[str], start: int | None, headers: Sequence[str]) -> str:
     else:
         before = [(column, text) for column, text in worded if column < start]
         words = [(column, text) for column, text in worded if not read_amount(text)]
-        cells = [(column, text) for column, text in before if not _is_formatted_amount(text)] or words
-    names = [text for _, text in cells if MAX_CODE_CHARS < len(text) <= MAX_LABEL_CHARS]
+        cells = [(column, text) for column, text in before if not _is_formatted_amount(text)]
+        if all(_CLAUSE_LABEL.fullmatch(text) for _, text in cells):  # "(a) | £900 | being the amount that ..."
+            cells += [cell for cell in words if cell not in cells]
+    names = [text for _, text in cells if len(text) > MAX_CODE_CHARS]
     starts_with_code = bool(cells) and cells[0][0] == 0 and len(row[0]) <= MAX_CODE_CHARS
     if starts_with_code and not any(map(str.isalpha, "".join(names))):
         names.insert(0, _with_header(*cells[0], headers))  # "Band A", before its share "6/9"
@@ -113,9 +151,20 @@ def _groups(rows: Sequence[Sequence[str]], starts: Sequence[int | None]) -> Iter
         yield spanning if spanning and has_second_name and not row[0] else heading
 
 
+def _until_totals(groups: Sequence[str], names: Sequence[str]) -> Iterator[str]:
+    """The same headings, but none for a total and the rows after it, which may be about the whole table."""
+    closed = None
+    for group, name in zip(groups, names, strict=True):
+        if group and len(name) <= MAX_LABEL_CHARS and is_total_label(name):
+            closed = group
+        elif group != closed:
+            closed = None
+        yield "" if group in (closed, name) else group
+
+
 def _headers(
     headers: Sequence[str], rows: Sequence[Sequence[str]], starts: Sequence[int | None]
-) -> Iterator[Sequence[str]]:
+) -> Iterator[tuple[str, ...]]:
     """The headers of each row. A row of years or units adds to them, or replaces them once figures have been given."""
     has_figures = False
     figure_columns = {start for start in starts if start}
@@ -123,7 +172,7 @@ def _headers(
         if start is not None:
             has_figures = True
         elif _is_row_of_years(row, figure_columns):
-            headers = row if has_figures else _stacked(headers, row)
+            headers = _stacked([""] * len(headers) if has_figures else headers, row)
             has_figures = False
         elif not has_figures and is_row_of_units(row):
             headers = _stacked(headers, row)
@@ -136,9 +185,9 @@ def _with_spanning_years(headers: tuple[str, ...]) -> tuple[str, ...]:
 
     That shows only where the same headers follow each year.
     """
-    years = {column: year for column, header in enumerate(headers) if (year := _time_in(header)[1])}
+    years = {column: year for column, header in enumerate(headers) if (year := time_in(header).year)}
     followers = [headers[first + 1 : end] for first, end in pairwise([*years, len(headers)])]
-    if len(followers) < 2 or any(names_time for names_time, _ in map(_time_in, followers[0])):
+    if len(followers) < 2 or any(time_in(header).is_named for header in followers[0]):
         return headers
     width = len(followers[0])
     if set(followers[:-1]) != {followers[-1][:width]}:
@@ -154,10 +203,3 @@ def _is_row_of_years(row: Sequence[str], figure_columns: set[int]) -> bool:
 
 def _stacked(upper: Sequence[str], lower: Sequence[str]) -> list[str]:
     return [" ".join(dict.fromkeys(filter(None, texts))) for texts in zip_longest(upper, lower)]
-
-
-@lru_cache(maxsize=1024)  # each cell of a row or a column asks
-def _time_in(text: str) -> tuple[bool, str | None]:
-    """Whether a header or a label names any time, and its financial year."""
-    periods = find_periods(text)
-    return bool(periods or names_other_time(text) or _CALENDAR_YEAR.search(text)), year_of(periods)

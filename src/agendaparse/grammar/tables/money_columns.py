@@ -34,6 +34,15 @@ from agendaparse.grammar.tables.row_units import (
     unit_among_scaled,
 )
 from agendaparse.grammar.tables.totals import BudgetTotals, PaymentTotals
+from agendaparse.grammar.tables.unsigned_money import (
+    MENTIONS_MONEY,
+    has_pence,
+    is_column_of_charges,
+    is_money_of_unknown_scale,
+    is_schedule_of_charges,
+    lacks_signs_of_others,
+    may_count_things,
+)
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
 
@@ -68,15 +77,10 @@ _TOTAL_HEADER = regex.compile(
     regex.IX,
 )
 _COUNTS = regex.compile(r"(?i)\b(?:numbers?|no\.?)\s+of\b|\b(?:count|votes|headcount|fte)\b")
-_MENTIONS_MONEY = regex.compile(
-    r"""(?ix) \b(?: amount | budget | cost | spend(?:ing)? | expenditure | income | saving | fund(?:ing)? | grant
-                 | fee | charge | price | value | capital | revenue | reserve | debt | borrowing | investment
-                 | outturn | estimate | precept | loan | (?: over | under ) spend )s?\b"""
-)
 # "Headcount", "Pupil numbers"; and "New homes" as the whole header, but not "New homes bonus".
 _MEASURE_HEADER = regex.compile(
     rf"""(?ix) \b(?: {MEASURE} | height | length | width | depth | distance | population
-                  | visit(?:or)?s | rate\b | (?<=\w\ ) numbers | in\ post | wte )s?(?!\w)
+                  | equivalents | visit(?:or)?s | rate\b | (?<=\w\ ) numbers | in\ post | wte )s?(?!\w)
     | ^(?: (?: total | new )\  )? (?: posts | jobs | homes | dwellings | units | places | pupils | years | notes? )$"""
 )
 _STAFF_HEADER = regex.compile(r"(?i)(?:total )?(?:staff|employees|officers|people|workforce)")
@@ -85,6 +89,7 @@ _KIND_OF_COST = regex.compile(
         | ^total$""",
     regex.IX,
 )
+_IN_MILLIONS = regex.compile(r"(?i)\(m\)$")
 _PRICE_HEADER = regex.compile(r"(?i)\b(?:hourly|day|daily|weekly|hire) rate\b|\brate per\b")
 _WHOLE_TABLE = regex.compile(r"(?i)\(?all (?:figures|amounts|values)\b")
 _NAMES_YEAR = regex.compile(r"(?i)\d\d|\w year\b")  # accounts may put last year's figures before the names
@@ -266,7 +271,7 @@ def counts_or_measures(header: str) -> bool:
     """Whether a header is that of references, counts or measurements: "Cheque", "FTE", "Height"."""
     if is_identifier_header(header):
         return True
-    return _MEASURE_HEADER.search(header) is not None and not _MENTIONS_MONEY.search(header)
+    return _MEASURE_HEADER.search(header) is not None and not MENTIONS_MONEY.search(header)
 
 
 def is_balance_row(cells: Sequence[str]) -> bool:
@@ -429,6 +434,8 @@ class _MoneyColumns:
         ]
         self._rows = rows
         self._captions = captions
+        above = captions if any(captions) else context[:1]
+        self._texts_above = list(filter(None, (*above, *headers[:1])))
         corner = headers[:1] if headers and not self._numbers[0] else ()
         nearest_first = sorted(filter(None, captions), key=lambda text: not names_unit(text))
         self._table_texts = [*corner, *filter(_WHOLE_TABLE.match, headers), *nearest_first]
@@ -439,11 +446,55 @@ class _MoneyColumns:
         self.headings = _headings_that_count(headers, rows, (*captions, *context))
         is_headed_payments = self.subject == "payments" or _has_payments_heading(rows, *self.headings)
         self._payments = is_headed_payments and not self.is_budget()
+        self._of_unknown_scale: set[int] = set()
         self.units = [self._unit(column) for column in range(width)]
+        if not self._payments:
+            self._read_unsigned_columns()
         if self._payments and self.last_money_column() is None and not any(map(self._is_foreign, range(width))):
             whole_pounds = self._column_of_whole_pounds()
             if whole_pounds is not None:
                 self.units[whole_pounds] = "£"
+
+    def _read_unsigned_columns(self) -> None:
+        """Decide the columns that have no unit in their own header, from the table as a whole."""
+        for column, (header, numbers) in enumerate(zip(self._headers, self._numbers, strict=True)):
+            if not numbers or unit_of(header) or column in self.unclear:
+                continue
+            if self.units[column] in SCALE:
+                if self.units[column] != "£" and may_count_things(self._headers, column, numbers):
+                    self.units[column] = None
+                    self._of_unknown_scale.add(column)
+            elif not (self._statement(column) or self._is_identifier(column) or self._is_foreign(column)):
+                self.units[column] = self._unsigned_unit(column)
+                if not self.units[column] and is_money_of_unknown_scale("\n".join(self._texts_above), header, numbers):
+                    self._of_unknown_scale.add(column)
+
+    def _unsigned_unit(self, column: int) -> Unit | None:
+        """The unit of a column for which no text states one."""
+        header, numbers = self._headers[column], self._numbers[column]
+        if _IN_MILLIONS.search(header) and any(map(MENTIONS_MONEY.search, (header, *self._texts_above))):
+            return "£m"
+        if _FINANCIAL_YEAR.fullmatch(header):  # the unit may be printed over some of the years only
+            units = {unit_of(other) for other in self._headers if _FINANCIAL_YEAR.search(other)} - {None}
+            if len(units) == 1 and units <= SCALE.keys():
+                return units.pop()
+        if any(map(scales_in, self._headers)) or any(map(has_own_scale, numbers)):
+            return None
+        follows_sign = any("£" in row[max(column - 1, 0) : column] for row in self._rows)
+        if follows_sign or "£" in numbers[0]:
+            return "£"
+        is_signed_once = any("£" in text and has_pence(text) for text in numbers)
+        return "£" if is_column_of_charges(header, numbers) and (is_signed_once or self._is_schedule) else None
+
+    @cached_property
+    def _is_schedule(self) -> bool:
+        return is_schedule_of_charges(self._texts_above, self._headers, self._rows)
+
+    @cached_property
+    def _signed_columns(self) -> list[int]:
+        """The columns that only their cells mark as money, where all but one of several have a pound sign."""
+        counts = ((at, sum("£" in text for text in numbers), len(numbers)) for at, numbers in enumerate(self._numbers))
+        return [at for at, signed, total in counts if signed == total - 1 > 1 and not names_money(self._headers[at])]
 
     def is_budget(self) -> bool:
         """Whether the columns are those of a budget or of accounts, which outranks a heading such as "Expenditure".
@@ -485,7 +536,8 @@ class _MoneyColumns:
                 is_unclear = column in self.unclear and amount is not None
                 if amount and is_unclear and amount.unit == "£":
                     amount = Amount(amount.number)
-                if amount and amount.unit is None and (own.is_money if own else is_unclear):
+                is_money = own.is_money if own else is_unclear or column in self._of_unknown_scale
+                if amount and amount.unit is None and is_money:
                     self.unscaled.add((index, column))
                 amounts.append(amount)
             yield amounts
@@ -496,6 +548,9 @@ class _MoneyColumns:
         if stated := stated_unit(labels, row):
             return {at: stated for at, unit in enumerate(units) if unit != "%" and not self._is_identifier(at)}
         label = " ".join(filter(None, labels))
+        signed = self._signed_columns
+        if signed and label and not is_total_label(label) and lacks_signs_of_others(row, signed, self._usual_places):
+            return dict.fromkeys(signed, OwnUnit(None))
         scaled = (at for at, text in enumerate(row) if units[at] in SCALE and units[at] != "£" and read_amount(text))
         found = {at: unit_among_scaled(row[at], label, units[at], self._usual_places[at]) for at in scaled}
         return {at: own for at, own in found.items() if own}
@@ -619,7 +674,7 @@ class _MoneyColumns:
         if has_scaled_figures and any("£" in text for text in self._numbers[column]):  # "£2m", and "1.2m" below it
             return True
         is_scaled = has_scaled_figures or scales_in(self._statement(column))
-        return bool(is_scaled) and any(map(_MENTIONS_MONEY.search, (header, *self._table_texts)))
+        return bool(is_scaled) and any(map(MENTIONS_MONEY.search, (header, *self._table_texts)))
 
     def _has_scaled_figures(self, column: int) -> bool:
         return bool(self._numbers[column]) and all(map(has_own_scale, self._numbers[column]))

@@ -20,14 +20,16 @@ _MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE"
         | (?: {MEASURE} ) s? (?: $ | \ \( | \ [-–]\ band\b | \ (?: for\  )? 20\d\d )
         | (?: equivalent\  )? band\ d\ (?: equivalent\  )? (?: properties | dwellings | equivalents | tax\ ?base )\b
         | (?: chargeable | equivalent )\ (?: dwellings | properties ) $ )
+    | \b ratio $
     | \b tax\ ?base \ (?: number | no\.? ) $
     | ^ full [\ -] time \ equivalents?\b
-    | \( (?: {MEASURE} | number | no\.? ) s? \)$"""
+    | \( (?: {MEASURE} | number | no\.? | time ) s? \)$"""
 )
 _LABEL_UNIT = regex.compile(
     r"""  ^ (?: % | percentage\b )                      # "% collected"
         | \b as\ an?\ (?: % | percentage )              # "Debt as a percentage of income"
-        | (?<!\d\ ) (?<![^ (]) (?: %\)? | £.{0,10} ) $  # "Rate (%)", "Reserves £000", not "Rise of 2 %"
+        | (?<!\d\ ) (?<![^ (]) %\)? $                  # "Rate (%)", not "Rise of 2 %"
+        | (?<! \d\  | \b(?: the | to | per )\  ) (?<![^ (]) £.{0,10} $  # "Reserves £000", not "2p in the £"
     """,
     regex.IX,
 )

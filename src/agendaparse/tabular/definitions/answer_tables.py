@@ -191,14 +191,16 @@ FIGURES: Final = define_record_table(
         ("pounds", DECIMAL, "The amount, with its scale applied; null if that is unclear."),
         ("text", TEXT, "The sum as printed."),
         ("label", TEXT, "Its sentence, or its row's words and its column's header."),
+        ("clause", TEXT, "In a sentence with several sums, its own words."),
+        ("row_group", TEXT, "Heading of its group of rows."),
         FINANCIAL_YEAR,
-        ("title", TEXT, "Caption of its table, or else its heading."),
+        ("title", TEXT, "Caption or introduction of its table, or else its heading."),
         ("from_picture", BOOLEAN, "True when OCR read its table from a pasted picture."),
         EXEMPT,
         *_SOURCE,
         ITEM_ID,
     ],
-    brief="pounds text label year title exempt",
+    brief="pounds text label clause row_group year title exempt",
     label="label",
 )
 

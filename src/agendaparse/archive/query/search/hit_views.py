@@ -52,13 +52,14 @@ def results_page(found: SearchResults) -> DisplayPart:
     if items and not found.more:
         count += f" in {counted(len(items), 'item')}"
     title = f"Search for “{found._words}”" if found._words else "Search"
-    facts = (joined(_filter_phrases(found._filters)), Line(count, "strong"), Line(str(found.searched or ""), "faint"))
+    facts = (joined(filter_phrases(found._filters)), Line(count, "strong"), Line(str(found.searched or ""), "faint"))
     near = [Entry("", _lines(hit), style="ruled") for hit in found.near]
     entries = (_item_entry(*item) for item in items)
     return DisplayPart("", [Heading("", title, facts), *entries, *_advice(found), section("Near matches", near)])
 
 
-def _filter_phrases(filters: Filters) -> Iterator[object]:
+def filter_phrases(filters: Filters) -> Iterator[object]:
+    """Yield a phrase for each filter, or a false value if it was not given."""
     yield filters.council and f"Council: {filters.council}"
     yield filters.committee and f"Committee: {filters.committee}"
     yield filters.since and f"From {short_date(filters.since)}"

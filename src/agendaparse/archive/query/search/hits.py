@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple, Self
 
 from agendaparse.archive.query.search.hit_views import hit_view, hits_view, items_view, results_page, results_view
 from agendaparse.archive.query.search.index import item_key
-from agendaparse.archive.query.search.scope import Filters, Searched, SearchedItem
+from agendaparse.archive.query.search.scope import Filters, Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.public import all_public, public
@@ -165,7 +165,6 @@ class SearchResults(RecordList[Hit]):
     query: Query = Query()
     _words: str | None = None  # as typed, for a saved page
     _filters: Filters = Filters()
-    _parts: Sequence[SearchedItem] = ()  # the pack and the meeting of each hit, which are known without reading it
     _type_if_empty = Hit
 
     def __init__(self, hits: Iterable[Hit] = (), items: Sequence[str] = ()) -> None:

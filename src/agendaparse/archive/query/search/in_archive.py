@@ -15,10 +15,11 @@ from agendaparse.archive.query.cited_names import cited_names
 from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.known_records import known_records
 from agendaparse.archive.query.rows import Row
-from agendaparse.archive.query.search.archive_index import ROW_BITS, OnProgress, SearchIndex
+from agendaparse.archive.query.search.archive_figures import FigureSearch
+from agendaparse.archive.query.search.archive_index import OnProgress, SearchIndex
 from agendaparse.archive.query.search.hits import SearchResults
 from agendaparse.archive.query.search.index import item_key
-from agendaparse.archive.query.search.index_file import is_damage
+from agendaparse.archive.query.search.index_file import ROW_BITS, is_damage
 from agendaparse.archive.query.search.ranking import Search, check_kind
 from agendaparse.archive.query.search.scope import Filters, Scope, Searched, SearchedItem
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, files_by_pack
@@ -26,6 +27,7 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.names import name_patterns
+from agendaparse.models.figure import Figure, FigureUnit
 from agendaparse.tabular.definitions.schema import TABLES
 
 _BLOCK_ROWS = 32
@@ -48,24 +50,46 @@ class Searcher(SearchIndex):
         near: bool = True,
     ) -> SearchResults:
         """Update the index, and return the best matches and, with `near`, near matches; see `Archive.search`."""
+        return self._run(lambda scope: Search(scope, words, filters).results(limit, near=near), filters, progress)
+
+    def figures(
+        self,
+        words: str,
+        year: str | None,
+        unit: FigureUnit,
+        filters: Filters,
+        limit: float | None,
+        progress: OnProgress | None,
+    ) -> list[Figure]:
+        """Update the index and its figures, and return the likeliest; see `Archive.figures`."""
+        exempt = exempt_rows(self.tables.catalogue)
+
+        def query(scope: Scope) -> list[Figure]:
+            return FigureSearch(scope, words, filters, year, unit, exempt).results(limit)
+
+        return self._run(query, filters, progress, unit)
+
+    def _run[T](
+        self, query: Callable[[Scope], T], filters: Filters, progress: OnProgress | None, unit: FigureUnit | None = None
+    ) -> T:
+        """Run a query over what passes the filters, and again with a new index if that is damaged."""
         check_kind(filters.kind)
         try:
-            return self._search(words, filters, limit, progress, near=near)
+            with self.up_to_date(progress, unit):
+                return query(self._scope(filters))
         except sqlite3.DatabaseError as error:
             if not is_damage(error):
                 raise
         self.clear()
         self._last = None
-        return self._search(words, filters, limit, progress, near=near)
+        with self.up_to_date(progress, unit):
+            return query(self._scope(filters))
 
-    def _search(
-        self, words: str, filters: Filters, limit: float | None, progress: OnProgress | None, *, near: bool
-    ) -> SearchResults:
-        with self.up_to_date(progress):
-            key = filters, self.db.execute("select * from chunks").fetchall()  # another process may rebuild the index
-            if self._last is None or self._last[0] != key:
-                self._last = key, _ArchiveScope(self, filters)
-            return Search(self._last[1], words, filters).results(limit, near=near)
+    def _scope(self, filters: Filters) -> Scope:
+        key = filters, self.db.execute("select * from chunks").fetchall()  # another process may rebuild the index
+        if self._last is None or self._last[0] != key:
+            self._last = key, _ArchiveScope(self, filters)
+        return self._last[1]
 
 
 class _ArchiveScope:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
@@ -16,11 +17,13 @@ from agendaparse.errors import SourceError
 if TYPE_CHECKING:
     from agendaparse.archive.storage.folder import Store
 
-_VERSION: Final = 10
+ROW_BITS: Final = 32  # a row id is the number of a chunk, followed by this many bits for the row's index
+_VERSION: Final = 11
 _NAME: Final = f"search-{_VERSION}-{STEMMER_VERSION}.sqlite"
 # `paragraphs` and `words` have a row for each row of the archive's `paragraphs`, and `parts` one for each item of each
 # pack. `weight` multiplies a row's score. The checksums, and the rows that it `overlaps`, identify repeats.
 # A title is the `heading` of the text directly under it, and the `context` of the rest.
+# The other tables are described in `figure_index`.
 _SCHEMA: Final = f"""
 create table chunks (number integer primary key, name text unique);
 create table parts (
@@ -33,6 +36,17 @@ create table paragraphs (
 create virtual table words using fts5 (text, heading, context, content = '', tokenize = "ascii tokenchars '_.'");
 insert into words (words, rank) values ('automerge', 16);
 create table vocabulary (word text primary key) without rowid;
+create table figure_sets (id integer primary key autoincrement, chunk integer, unit text, parser text);
+create table figure_places (
+    id integer primary key, part integer, record text, section integer, evidence blob, is_table integer,
+    exempt integer, from_picture integer, title text, title_tokens text, context_tokens text
+);
+create table figures (
+    id integer primary key, place integer, amount real, year text, nearby_year text, printings integer,
+    is_change integer, is_supposed integer, own_tokens text, label_tokens text, text text,
+    label text, clause text, row_group text
+);
+create virtual table figure_words using fts5 (label, context, content = '', tokenize = "ascii tokenchars '_.'");
 pragma user_version = {_VERSION};
 """
 
@@ -109,6 +123,12 @@ def _connect(path: Path | str) -> sqlite3.Connection:
         db.close()
         raise
     return db
+
+
+def drop_tables(db: sqlite3.Connection) -> None:
+    """Delete the tables."""
+    for table in re.findall(r"create (?:virtual )?table (\w+)", _SCHEMA):
+        db.execute(f"drop table {table}")
 
 
 def make_tables(db: sqlite3.Connection) -> None:

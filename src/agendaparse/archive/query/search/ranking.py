@@ -44,7 +44,7 @@ class Search:
         self._filters = filters
         self._kind = filters.kind
         self._vocabulary = Vocabulary(scope.db)
-        self._query = parse_query(words, self._vocabulary)
+        self.query = parse_query(words, self._vocabulary)
 
     @collector_paused()
     def results(self, limit: float | None, *, near: bool) -> SearchResults:
@@ -54,15 +54,14 @@ class Search:
             limit = math.inf
         elif limit < 1:
             warn_caller(f"limit={limit} gives no hits. For all of them, give limit=None.")
-        query = self._query
-        found = self._select(self._expression(query.terms, query.terms), *self._weight())
+        query = self.query
+        found = self.matches()
         matches = _spread(self._without_repeats(found), self._item)
         best = matches[: int(max(0, min(limit, len(matches))))]
         results = SearchResults(HitMaker(self._scope, best, query).hits(), list(map(self._item, matches)))
         results.query = query
         results._words = self._words
         results._filters = self._filters
-        results._parts = [self._scope.parts[match.part][0] for match in best]
         results.searched = None if matches else self._scope.summary
         if near and len(matches) < room and len(query.terms) <= MAX_NEAR_TERMS:
             words = (word for term in query.terms if not term.is_required for word in term.words)
@@ -74,9 +73,13 @@ class Search:
             results.suggestion = self._suggestion(spellings)
         return results
 
+    def matches(self) -> list[Match]:
+        """Return every text that has all the terms, best first, with its repeats."""
+        return self._select(self._expression(self.query.terms, self.query.terms), *self._weight())
+
     def _weight(self) -> tuple[str, list[str]]:
         """The SQL for the weight of a match, and its values. What looks like a verb may be a name: "Met Office"."""
-        verbs = [term.words[0] for term in self._query.terms if is_irregular_verb(" ".join(term.words))]
+        verbs = [term.words[0] for term in self.query.terms if is_irregular_verb(" ".join(term.words))]
         if not verbs:
             return "weight", []
         regular = " AND ".join(any_of(zip(self._vocabulary.regular_forms(verb))) for verb in verbs)
@@ -95,7 +98,7 @@ class Search:
             own = f"({own} OR {close_together(usual)})"
         columns = "" if self._kind else "{text heading}: "
         expression = " AND ".join([*(any_of(term.phrases) for term in required), f"({columns}{own})"])
-        groups = [*zip(self._query.excluded), *self._query.excluded_groups]
+        groups = [*zip(self.query.excluded), *self.query.excluded_groups]
         excluded = " OR ".join(" AND ".join(any_of(term.phrases) for term in group) for group in groups)
         return f"({expression}) NOT ({excluded})" if excluded else expression
 
@@ -129,8 +132,8 @@ class Search:
 
         The score of these is multiplied by the rarity (inverse document frequency) of the terms that they have.
         """
-        matching = " AND ".join(any_of(term.phrases) for term in self._query.terms)
-        if loose != self._query:
+        matching = " AND ".join(any_of(term.phrases) for term in self.query.terms)
+        if loose != self.query:
             expression = f"({self._expression(loose.terms, loose.terms)}) NOT ({matching})"
             yield from self._select(expression, "1", limit=MAX_NEAR_CANDIDATES)
         terms = [any_of(term.phrases) for term in loose.terms]
@@ -144,9 +147,7 @@ class Search:
 
     def _suggestion(self, spellings: Mapping[str, Sequence[str]]) -> str | None:
         text = self._words
-        unknown = {
-            word for term in self._query.terms if not self._vocabulary.count(term.phrases) for word in term.words
-        }
+        unknown = {word for term in self.query.terms if not self._vocabulary.count(term.phrases) for word in term.words}
         for word, start, end in reversed(list(find_words(text))):
             if word in unknown and word not in self._vocabulary and spellings.get(word):
                 text = f"{text[:start]}{spellings[word][0].lower()}{text[end:]}"

@@ -10,10 +10,11 @@ import pyarrow as pa
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.exempt_rows import exempt_rows
 from agendaparse.archive.query.rows import Row
+from agendaparse.figures.blocks import figures_by_block
+from agendaparse.figures.printed import BlockFigures, PrintedFigure
 from agendaparse.matching.names import ID_HASH_CHARS
 from agendaparse.models import AgendaPack
 from agendaparse.tabular.definitions.schema import is_copy
-from agendaparse.tabular.figures import BlockSums, PrintedSum, sums_by_block
 from agendaparse.tabular.record_rows import place_columns
 
 if TYPE_CHECKING:
@@ -29,17 +30,18 @@ def figures(tables: Tables) -> Iterator[Row]:
     packs = [pack for pack in tables.json_names if pack not in hidden]
     papers = StoredPapers(tables, packs)
     for sha256 in packs:
-        for number, block in enumerate(sums_by_block(papers.load(sha256))):
+        for number, block in enumerate(figures_by_block(papers.load(sha256))):
             owner = papers.owner(sha256, block)
-            for index, printed in enumerate(() if papers.is_copy(owner) else block.sums):
-                yield owner | figure_row(block, printed) | {"id": f"{owner['id']}/figures/{number}/{index}"}
+            for index, printed in enumerate(() if papers.is_copy(owner) else block.figures):
+                yield owner | _figure_row(block, printed) | {"id": f"{owner['id']}/figures/{number}/{index}"}
 
 
-def figure_row(block: BlockSums, printed: PrintedSum) -> Row:
-    """Return the columns that a sum has of its own."""
+def _figure_row(block: BlockFigures, printed: PrintedFigure) -> Row:
+    """The columns that a sum has of its own."""
     place = place_columns(printed.where)
     return place | {
-        "pounds": printed.pounds, "text": printed.text, "label": printed.label, "year": printed.year,
+        "pounds": printed.amount, "text": printed.text, "label": printed.label, "year": printed.year,
+        "clause": printed.clause, "row_group": printed.group,
         "title": block.title, "exempt": block.exempt, "from_picture": block.from_picture, "page_label": place["label"],
     }  # fmt: skip
 
@@ -58,7 +60,11 @@ class StoredPapers:
         """Load a pack, with the flags that it has from other files."""
         return exempt_rows(self._tables.catalogue).load(self._tables.json_names[sha256])
 
-    def owner(self, sha256: str, block: BlockSums) -> Row:
+    def load_alone(self, sha256: str) -> AgendaPack:
+        """Load a pack as it is stored."""
+        return self._tables.catalogue.store.read_pack(self._tables.json_names[sha256])
+
+    def owner(self, sha256: str, block: BlockFigures) -> Row:
         """Return the row of the minute, report, agenda item or section that a block is in."""
         prefix = sha256[:ID_HASH_CHARS]
         section = f"{prefix}/sections/{block.passage.section_index}"

@@ -138,3 +138,44 @@ def test_a_calendar_year_and_a_pack_without_text_are_refused():
         pack_of().figures(year="2031")
     with pytest.raises(UsageError, match="without its full text"):
         pack_of(parts=["agenda"]).figures()
+
+
+def test_percentages_are_listed_only_on_request():
+    pack = pack_of(paragraph("Dues rise by 4.99% to £310 in 2030/31."), table("Item|2031/32 %|£", "Piers|2.5|7"))
+    assert [(figure.pounds, figure.percent) for figure in pack.figures()] == [(310, None), (7, None)]
+    assert [(figure.pounds, figure.percent, figure.label, figure.year) for figure in pack.figures(unit="%")] == [
+        (None, 4.99, "Dues rise by 4.99% to £310 in 2030/31.", "2030/31"),
+        (None, 2.5, "Piers · 2031/32 %", "2031/32"),
+    ]
+    assert "2.5%" in str(pack.figures(unit="%"))
+    with pytest.raises(UsageError, match="unit"):
+        pack.figures(unit="$")
+
+
+def test_like_cells_are_told_apart_by_the_sentence_above_and_their_group():
+    pack = pack_of(
+        paragraph("It is late. The town's tax for 2030/31 is:"),
+        table("Item|£", "Band D|310"),
+        paragraph("The bid by Ash Ltd for 2030/31 is:", exempt=True),
+        table("Item|£", "Precepts|", "Band D|90"),
+    )
+    assert [(figure.title, figure.row_group, figure.year) for figure in pack.figures()] == [
+        ("The town's tax for 2030/31 is:", None, "2030/31"),
+        (None, "Precepts", None),
+    ]
+    assert "Precepts" in str(pack.figures())
+
+
+def test_a_page_marks_the_clause_of_each_sum():
+    page = pack_of(paragraph("Piers cost £1, and boats £2.")).figures().to_html()
+    assert "<mark>Piers cost £1</mark>" in page
+    assert "<mark>and boats £2.</mark>" in page
+
+
+def test_a_tick_of_a_chart_is_no_figure():
+    blocks = (paragraph(text, is_chart_label=True) for text in ("£100", "Piers, £412"))
+    assert [figure.pounds for figure in pack_of(*blocks).figures()] == [412]
+
+
+def test_pence_are_shown_as_printed_if_pounds_would_round_them():
+    assert "£0.50" not in str(pack_of(paragraph("The levy is 49.9p.")).figures())
