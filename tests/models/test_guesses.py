@@ -18,7 +18,8 @@ PACK = pack()
 @pytest.mark.parametrize(
     ("owner", "name", "call"),
     [
-        (PACK, "decisions", 'pack.to_frame("decisions")'),
+        (PACK, "votes", 'pack.to_frame("votes")'),
+        (PACK, "resolutions", "pack.decisions()"),
         (PACK.rag_tables, "plot", "plot_rag_bars(tables)"),
         (PACK.rag_tables, "rows", "[0].rows for the first RagTable"),
         (PACK.minutes, "decisions", "[0].decisions for the first Minutes"),

@@ -171,3 +171,18 @@ def test_the_chair_of_a_membership():
     empty = agendaparse.parse_text("Report: Pier\nAuthor: Town Clerk\n\n1. Summary\n\nIt leaks.")
     assert empty.membership.chair is None
     assert not hasattr(empty.agenda, "chair")
+
+
+def test_a_pack_gives_the_decisions_of_all_its_minutes():
+    sets = [
+        {"date": date, "items": [{"number": "4", "resolutions": [{"text": text} for text in texts]}]}
+        for date, texts in (
+            ("2030-05-07", ["That it be let.", "That it be lit."]),
+            ("2030-06-04", ["That it be sold."]),
+        )
+    ]
+    pack = agendaparse.AgendaPack(source={"name": "pack.pdf", "sha256": "0" * 64}, minutes=sets)
+    assert [decision.text[-5:] for decision in pack.decisions()] == [" let.", " lit.", "sold."]
+    frame = pack.decisions().to_frame(brief=False)
+    assert [date.month for date in frame["meeting_date"]] == [5, 5, 6]
+    assert pack.model_copy(update={"minutes": ()}).decisions() == ()

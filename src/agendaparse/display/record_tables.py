@@ -68,10 +68,17 @@ def _agenda_title(item: AgendaItem) -> str:
 def members_table(members: Sequence[Member]) -> DisplayTable:
     """Members with their roles."""
     rows = [
-        (str(member.person), member.role.replace("_", " "), member.party, member.ward, cited(member.where))
+        (
+            str(member.person),
+            member.role.replace("_", " "),
+            member.position,
+            member.party,
+            member.ward,
+            cited(member.where),
+        )
         for member in members
     ]
-    return DisplayTable(("member", "role", "party", "ward", ""), rows)
+    return DisplayTable(("member", "role", "position", "party", "ward", ""), rows)
 
 
 def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:

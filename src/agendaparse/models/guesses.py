@@ -6,7 +6,7 @@ Each `__getattr__` that raises one is hidden from type checkers, which would oth
 from typing import Final
 
 TABLES_OF_PACK: Final = frozenset(
-    """actions agenda_applications agenda_items applications attendance decisions declarations interests member_votes
+    """actions agenda_applications agenda_items applications attendance declarations interests member_votes
     members motions paragraphs payments people rag_rows recommendations resolutions votes""".split()
 )
 """The tables that sound like fields of a pack."""
@@ -18,7 +18,8 @@ _RECORDS_OF_TABLE: Final = {
     "actions": "pack.minutes[0].actions()",
     "rag_rows": "pack.rag_tables[0].rows",
     "recommendations": "pack.reports[0].recommendations",
-    **{name: f"pack.minutes[0].items[0].{name}" for name in ("declarations", "motions", "resolutions")},
+    "resolutions": "pack.decisions()",
+    **{name: f"pack.minutes[0].items[0].{name}" for name in ("declarations", "motions")},
 }
 _FRAME_METHODS: Final = ("df", "to_dataframe", "to_df", "to_frame", "to_pandas")
 _EXPORT_METHODS: Final = ("save", "to_csv", "to_excel", "to_sqlite")
@@ -47,7 +48,7 @@ CALLS_OF_ARCHIVE: Final = {
     **{f"{name}s": f'archive.sql("select distinct {name} from meetings")' for name in ("committee", "council")},
 }
 CALLS_OF_MEETING: Final = {
-    **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK - {"decisions"}},
+    **{name: f"meeting.tables.{name}" for name in TABLES_OF_PACK},
     **dict.fromkeys(_FRAME_METHODS, "meeting.tables.decisions.to_frame(), or the name of another table"),
     "present": "meeting.minutes.present",
     "items": "meeting.minutes.items, meeting.agenda or meeting.item(number)",
