@@ -26,6 +26,8 @@ def shared_firefox(downloads):
 @pytest.fixture
 def browser(request, downloads):
     found = request.getfixturevalue(f"shared_{getattr(request, 'param', 'chromium')}")
+    if found.name == "chrome":
+        found.get_log("browser")  # which empties it
     yield found
     found.execute_script("window.storage?.()?.clear()")  # or the next test would go on from what this one saved
     for file in downloads.glob("*.json"):

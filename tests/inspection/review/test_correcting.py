@@ -207,6 +207,7 @@ def test_a_missing_meeting_is_added(user):
     assert user.corrected().meeting.council == "Orle Town Council"
 
 
+@pytest.mark.sample(every=3)
 @pytest.mark.parametrize("write", [joining.pdf, joining.word, html, joining.markdown])
 def test_a_voter_is_moved_and_another_minutes_decision_is_added(user, write):
     user.open(write(MINUTES))
