@@ -39,6 +39,7 @@ def find_cells(tables: Sequence[Found], grid: Any, corrected: Iterable[Steps]) -
         grid: The saved `rows` or `columns`, as read.
         corrected: The paths in the grid of the cells to find.
     """
+    saved: dict[Steps, Sequence[str]]
     saved = {(index,): row for index, row in enumerate(grid)} if isinstance(grid[0], list) else {(): grid}
     rows = [row for table in tables for row in _rows_of(table)]
     keys = [_key(texts) for texts in saved.values()]
