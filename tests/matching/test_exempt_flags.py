@@ -206,6 +206,16 @@ def test_an_appendix_for_part_2_is_left_out_of_the_page(heading):
     assert ("Plimsby" in page, "Quill" in page) == (True, False)
 
 
+@pytest.mark.parametrize(
+    ("kind", "last_page", "is_footer"), [("heading", 1, True), ("paragraph", 2, True), ("heading", 2, False)]
+)
+def test_a_heading_at_the_foot_of_a_page_may_belong_to_the_next(kind, last_page, is_footer):
+    page = {"page": 1, "bbox": [0, 0, 600, 800]}
+    paper = section("minutes", *TEXT, first_page=1, last_page=last_page, where=[page])
+    paper["blocks"].append({"kind": kind, "text": "Confidential", "where": [page | {"bbox": [60, 760, 200, 770]}]})
+    assert flagged(paper).sections[0].exempt is is_footer
+
+
 def test_a_record_of_no_known_section_may_be_from_an_exempt_one():
     others = (section("other"), section("other"))
     assert not flagged(*others, rag_tables=[{}]).rag_tables[0].in_exempt_section

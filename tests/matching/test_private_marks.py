@@ -126,6 +126,7 @@ def test_every_mark_counts_and_no_subject_does(place):
     [
         ("Elmbury Council Confidential", True),
         ("Internal and confidential - members only | Page 3 of 9", True),
+        ("Report No 12 Elmbury confidential", True),
         ("PART 2 REPORT", True),
         ("Cabinet | Part II Report | Page 3", True),
         ("Local Plan Part 2 Report", False),
@@ -145,6 +146,10 @@ def test_a_short_footer(footer, is_private):
         ("Private (or market) homes are those that are sold or let.", False),
         ("Exempt (Class N) homes are those of students", False),
         ("Confidential (or unnamed) complaints rose by a tenth.", False),
+        ("Private (or market) homes are listed in Appendix 2 to this report.", False),
+        ("Private (or market) homes make up a third of the stock here and a half of that in the county", False),
+        ("Confidential advice is free on any weekday.", False),
+        ("Exempt (paragraph 3) bids are listed below.", True),
         ("Exempt: homes that private landlords let to students.", False),
         ("Restricted - lanes on which nobody may park.", False),
         ("Exempt under the new scheme are the homes of students.", False),

@@ -70,6 +70,7 @@ def test_the_footer_of_a_single_page(foot, is_private):
         ("header", "default", watermark("DRAFT"), ("DRAFT", False)),
         ("header", "default", watermark("CONFIDENTIAL", "visibility:hidden"), (None, False)),
         ("footer", "first", "Not for publication", ("Not for publication", True)),
+        ("header", "first", "Not for publication", (None, True)),
         ("footer", "first", "Town Hall", (None, False)),
     ],
 )

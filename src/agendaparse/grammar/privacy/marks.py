@@ -6,6 +6,7 @@
 from collections.abc import Iterable
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.privacy.first_words import starts_sentence
 from agendaparse.grammar.privacy.words import (
     BUSINESS_NOUN,
     CONFIDENTIAL,
@@ -19,12 +20,10 @@ from agendaparse.grammar.privacy.words import (
     has_privacy_word,
 )
 from agendaparse.grammar.reports.appendices import APPENDIX, with_label_in_digits
-from agendaparse.grammar.sentences import has_finite_verb
 from agendaparse.grammar.text import letters_of
 
 MAX_MARK_CHARS = 400  # a mark may give its ground
 MAX_STAMP_WORDS = 8  # of a footer in which "confidential" is a mark wherever it is, without page numbers
-MIN_SENTENCE_WORDS = 4  # after its first word, if only a full stop shows that it is a sentence
 
 # What is passed on cannot be taken back, so "confidential" and "exempt" are marks unless their subject is known.
 _SUBJECT = rf"""
@@ -111,32 +110,10 @@ _ABOUT_PRIVACY = regex.compile(
     """,
     regex.IX,
 )
-_FIRST_WORD = regex.compile(  # "Private (or market) homes are", "Exempt: homes that are empty"
-    rf"""
-    \W* (?-i:(?=\p{{L}}\p{{Ll}})) (?: (?:{NOT_PUBLIC}|sensitive) \s? \( [^()]{{1,80}} \) ,?
-                                    | (?!confidential) (?:{NOT_PUBLIC}|sensitive) (?: : | \s?[–—] | \s- ) )
-    \s? (?P<rest> (?-i:\p{{Ll}}) .* )
-    """,
-    regex.IX,
-)
-_UNDER_NO_RULE = regex.compile(  # "Exempt under the new scheme are the homes of students". A mark cites its rule.
-    rf"""
-    \W* (?!confidential) {NOT_PUBLIC} \s under (?= (?:\s\S+){{7}} )
-    (?! .{{0,80}} (?: \d | \b (?:para|schedule|act\b|rule|regulation|standing\sorder|{PAPER_NOUN}) ) )
-    """,
-    regex.IX,
-)
-_ABOUT_PAPER = regex.compile(  # what follows a true mark: "Restricted - this is for councillors only."
-    rf"""
-    \b (?: {PAPER_NOUN} | {BUSINESS_NOUN} | information | this | para(?:graph)?s? | virtue | confiden\w+ | sensitive
-         | (?:councillors|members) \s only | circulat\w+ | distribut\w+ | cop(?:y|ied) | shared? | forward\w*
-         | publish\w* ) \b
-    """,
-    regex.IX,
-)
 _IN_STAMP = regex.compile(
     r"""
-    (?<! \b (?:no|not|non|nothing|none|if|any|whether) \b [^.|]{0,30} )  # "Not a confidential paper"
+    (?<! \b (?:no|not|non|nothing|if|any) [\s-]                                       # "Not a confidential paper"
+         (?: (?:an?|any|be|is|as|or|exempt|private|contain|include|classed|considered|marked) \s ){0,3} )
     \b (?:confidential|[cg]yfrinachol) \b
     """,
     regex.IX,
@@ -161,17 +138,6 @@ def has_mark(text: str) -> bool:
     parts = _SEPARATOR.split(_KNOWN_SUBJECT.sub("subject", with_label_in_digits(text)))
     bare_parts = (" ".join(_AROUND_MARK.sub(" ", part).split()) for part in parts)
     return any(map(_MARKED_PART.fullmatch, bare_parts)) or _MARKED_PHRASE.search(text) is not None
-
-
-def starts_sentence(text: str) -> bool:
-    """Whether a word of privacy is only the first of a sentence on another subject, which may define that word."""
-    if _UNDER_NO_RULE.match(text):
-        return True
-    match = _FIRST_WORD.match(text)
-    if match is None or _ABOUT_PAPER.search(text.partition(" ")[2]) or is_about_privacy(text):
-        return False
-    rest = match["rest"]
-    return has_finite_verb(rest) or (rest.endswith(".") and len(rest.split()) >= MIN_SENTENCE_WORDS)
 
 
 def is_confidential_stamp(text: str) -> bool:

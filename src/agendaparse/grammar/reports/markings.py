@@ -6,6 +6,7 @@ from itertools import pairwise, starmap
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.privacy.appendices import marks_only_appendices
+from agendaparse.grammar.privacy.first_words import starts_sentence
 from agendaparse.grammar.privacy.grounds import BY_VIRTUE_OF, GROUND
 from agendaparse.grammar.privacy.marks import (
     MAX_MARK_CHARS,
@@ -13,7 +14,6 @@ from agendaparse.grammar.privacy.marks import (
     is_answered_no,
     is_confidential_stamp,
     marks_name,
-    starts_sentence,
 )
 from agendaparse.grammar.privacy.words import (
     CONFIDENTIAL,

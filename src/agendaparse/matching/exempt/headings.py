@@ -18,7 +18,7 @@ from agendaparse.grammar.reports.nil_values import is_nil_value, names_nobody
 from agendaparse.models import Section, SectionBlock
 
 MAX_MARK_WORDS: Final = 6  # of a line that goes with a mark: "of the Local Government Act 1972"
-MAX_HEADING_WORDS: Final = 16
+MAX_HEADING_WORDS: Final = 16  # a longer first line of a page is a sentence
 FOOTER_SHARE: Final = 0.09  # of the height of a page
 MIN_FOOTER_GAP_PT: Final = 20.0  # between the text and the footer
 
@@ -45,14 +45,17 @@ def has_marked_part(blocks: Sequence[SectionBlock]) -> bool:
 def has_marked_footer(section: Section) -> bool:
     """Whether a mark is at the foot of a paper's first page. A footer that no other page repeats stays in the text."""
     page = section.where[0].bbox if section.where else None
-    own = [block for block in section.blocks if page_of(block) == section.first_page]
-    boxes = [(block, box) for block in own if block.where and (box := block.where[0].bbox)]
     if page is None:
         return False
-    margin = page[3] * (1 - FOOTER_SHARE)
-    end_of_body = max((box[3] for _, box in boxes if box[1] < margin), default=0)
-    footers = (block.text for block, box in boxes if box[1] >= max(margin, end_of_body + MIN_FOOTER_GAP_PT))
-    return any(marks_margin(text) and not mentions_appendix(text) for text in footers)
+    own = (block for block in section.blocks if page_of(block) == section.first_page)
+    boxes = [(block, box) for block in own if block.where and (box := block.where[0].bbox)]
+    for block, (_, top, _, _) in boxes:
+        may_head_next_page = block.kind != "paragraph" and len(section.pages) > 1
+        if top < page[3] * (1 - FOOTER_SHARE) or may_head_next_page or mentions_appendix(block.text):
+            continue
+        if marks_margin(block.text) and not any(top - MIN_FOOTER_GAP_PT < box[3] <= top for _, box in boxes):
+            return True
+    return False
 
 
 def inner_headings(blocks: Sequence[SectionBlock], is_wanted: Callable[[str], bool]) -> Iterator[str]:

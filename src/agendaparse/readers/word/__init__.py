@@ -78,6 +78,7 @@ class _WordReader:
         self._backgrounds = Backgrounds(package, self._styles)
         self._pages = PageBuilder()
         self._header_cache: dict[str | None, list[str]] = {}
+        self._watermark_cache: dict[str | None, list[str]] = {}
 
     def read(self, document: Document) -> None:
         """Fill a document with the pages, tags, headers and properties of the file."""
@@ -99,7 +100,7 @@ class _WordReader:
         furniture = [
             line
             for section, first, end in zip(sections, first_pages, ends, strict=False)
-            for line in self._headers_and_footers(section, range(first, end))
+            for line in self._headers_and_footers(section, range(first, end), sections[0].headers.get("first"))
             if not (single_page and line.kind == "running_head")
         ]
         document.pages = builder.pages
@@ -173,8 +174,8 @@ class _WordReader:
                 story.runs.note = number
                 yield from story.strips(children_of(notes.pop(name)), section.left, section.right, root_tag)
 
-    def _headers_and_footers(self, section: PageSection, pages: range) -> Iterator[Furniture]:
-        """The headers and footers of the pages of a section."""
+    def _headers_and_footers(self, section: PageSection, pages: range, letterhead: str | None) -> Iterator[Furniture]:
+        """The headers, footers and watermarks of the pages of a section. The part `letterhead` is read as text."""
         kinds: tuple[tuple[FurnitureKind, dict[str, str]], ...] = (
             ("running_head", section.headers),
             ("running_foot", section.footers),
@@ -182,20 +183,21 @@ class _WordReader:
         box = Box(section.left, 0.0, section.right, 0.0)
         for kind, parts in kinds:
             lines = [(kind, text) for text in self._header_lines(parts.get("default"), section)]
-            lines += [("watermark", text) for text in self._watermarks(parts.get("default") or parts.get("first"))]
+            first = parts.get("first")
+            if first != letterhead:  # other words would be misplaced, because our pages are not Word's
+                lines += [(kind, text) for text in self._header_lines(first, section) if marks_margin(text)]
+            lines += [("watermark", text) for text in self._watermarks(parts.get("default")) or self._watermarks(first)]
             self._package.budget.spend(len(lines) * len(pages), limits.MAX_PARAGRAPHS, "lines of headers and footers")
             yield from (Furniture(own_kind, text, page, box) for own_kind, text in lines for page in pages)
-            # Our pages are not Word's, so the other variants would be misplaced. Only their marks must not be lost.
-            for part in filter(None, (parts.get("first"), parts.get("even"))):
-                marks = filter(marks_margin, (*self._header_lines(part, section), *self._watermarks(part)))
-                yield from (Furniture(kind, text, page, box) for text in marks for page in pages[:1])
 
     def _watermarks(self, part: str | None) -> list[str]:
-        """The watermarks in a header. Word stores their text in an attribute of a shape."""
-        root = self._package.part(part) if part else None
-        paths = () if root is None else islice(root.iter(f"{VML}textpath"), limits.MAX_HEADER_LINES)
-        shown = (path for path in paths if not any(map(is_hidden, path.iterancestors(*VML_SHAPES))))
-        return [text for path in shown if (text := normalise(path.get("string") or ""))]
+        """The watermarks in a header, found once. Word stores their text in an attribute of a shape."""
+        if part not in self._watermark_cache:
+            root = self._package.part(part) if part else None
+            paths = () if root is None else islice(root.iter(f"{VML}textpath"), limits.MAX_HEADER_LINES)
+            shown = (path for path in paths if not any(map(is_hidden, path.iterancestors(*VML_SHAPES))))
+            self._watermark_cache[part] = [text for path in shown if (text := normalise(path.get("string") or ""))]
+        return self._watermark_cache[part]
 
     def _header_lines(self, part: str | None, section: PageSection) -> list[str]:
         """The text of a header or footer, laid out once however many sections share it."""
