@@ -143,6 +143,11 @@ def test_an_added_record_is_noted_unless_it_is_printed(record, expected):
     assert notes(correct(parsed(joining.word, MINUTES), [added])) == expected
 
 
+def test_a_meeting_that_is_added_has_no_note():
+    result = correct(parsed(joining.word, REPORT), [change("correct", "meeting", value={"council": "Orle Council"})])
+    assert (result.meeting.council, notes(result)) == ("Orle Council", [])
+
+
 def test_no_note_puts_the_words_of_a_private_minute_on_a_public_block():
     pack = parsed(joining.word, MINUTES)
     (minutes,) = pack.minutes

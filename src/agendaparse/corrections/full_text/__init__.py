@@ -43,9 +43,11 @@ def correct_full_text(pack: AgendaPack, result: Json, comparisons: Sequence[Comp
     """
     changes = _TextChanges(pack, result)
     for comparison in comparisons:
-        if comparison.change.action == "correct" and comparison.found:
+        if comparison.found is None or not comparison.found.steps:
+            continue  # a whole meeting, paper or agenda item is added, which has no blocks of its own
+        if comparison.change.action == "correct":
             changes.follow(comparison.found, comparison.field, comparison.value)
-        elif comparison.change.action == "add" and comparison.found:
+        elif comparison.change.action == "add":
             changes.note_addition(comparison.found, str(comparison.field[0]), comparison.value)
     targets = {comparison.target for comparison in comparisons}
     for steps, value in changes.values().items():
@@ -91,11 +93,8 @@ class _TextChanges:
 
     def note_addition(self, parent: Found, name: str, record: Any) -> None:
         """Note a record that is added to a list of another."""
-        if parent.steps:
-            blocks = (
-                self._places.blocks_of_field(parent, name) if name == "attendance" else self._places.blocks_of(parent)
-            )
-            self.claims += claims_of_addition(self._as_private_as(parent, blocks), name, record)
+        blocks = self._places.blocks_of_field(parent, name) if name == "attendance" else self._places.blocks_of(parent)
+        self.claims += claims_of_addition(self._as_private_as(parent, blocks), name, record)
 
     def _claim(self, found: Found, blocks: list[Found], field: Steps, read: Any, value: Any) -> None:
         self.claims += claims_of_field(self._as_private_as(found, blocks), found, field, read, value)
