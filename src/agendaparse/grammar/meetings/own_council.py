@@ -26,6 +26,7 @@ from agendaparse.grammar.meetings.places import (
     own_places,
     place_in_name,
     places_after_in,
+    without_label,
 )
 from agendaparse.grammar.text import ascii_lower_case, contains_any
 
@@ -174,7 +175,7 @@ class _Paper:
         """How often it prints the name of each council, the commonest first."""
         found = Counter(self._boroughs())
         for phrase, count in Counter(match["name"] for match in _ENDS_WITH_COUNCIL.finditer(self._text)).items():
-            if (name := find_council_name(phrase)) and self._has_real_place(name):
+            if (name := find_council_name(without_label(phrase))) and self._has_real_place(name):
                 found[name] += count
         return dict(found.most_common())
 
@@ -261,9 +262,9 @@ class _Paper:
 
     @cached_property
     def _lists_preceptors(self) -> bool:
-        """Whether it has the bands of the council tax, and the county and the police in one table or paragraph."""
+        """Whether it has bands, and the police with another preceptor in one table or paragraph."""
         blocks = self._lower.split("\n\n") if "band" in self._lower else ()
-        return any("police" in block and "county" in block for block in blocks)
+        return any("police" in block and contains_any(block, ("county", "fire")) for block in blocks)
 
     @cached_property
     def _sets_tax(self) -> bool:
@@ -272,12 +273,12 @@ class _Paper:
         return "band d" in self._lower and contains_any(self._lower, ("council tax", "precept"))
 
     def _is_preceptor(self, name: str) -> bool:
-        """Whether the paper collects a tax for a council. A county's own budget names its place more than itself."""
+        """Whether the paper collects a tax for a council. A county's own budget says what happens in its place."""
         if not self._sets_tax or not is_county(name):
             return self._sets_tax and is_local_council(name)
         place = place_in_name(name)
-        is_own_budget = self._count_outside_names(place) >= max(MIN_MENTIONS, self._count(place) / MIN_LEAD)
-        return self._phrases_of_collector > 0 or not is_own_budget
+        is_home = place in self._own_places | self._places_after_in and self._count_outside_names(place) >= MIN_MENTIONS
+        return self._phrases_of_collector > 0 or self._lists_preceptors or not is_home
 
     def _is_partner(self, name: str) -> bool:
         """Whether a council is of another tier: a county has no wards, and a district is not "the County Council"."""

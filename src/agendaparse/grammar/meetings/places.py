@@ -37,8 +37,9 @@ _NO_LOCAL_PLACES = frozenset(
 """Words that are capitalised where a place could be, and the countries and regions that many councils share."""
 
 _BESIDE_PLACE = (NOT_A_PLACE - {"new"}).union(map(str.lower, COUNCIL_KINDS), ["council", "element"])
-_START_OF_OTHER_PLACE = ("North ", "South ", "East ", "West ", "Mid ", "Central ", "Greater ")
-_END_OF_OTHER_NAME = regex.compile(r"\w|\.gov| (?i:police|fire|constabulary|combined|pension|valuation)")
+_BEFORE_NAME = (_NO_LOCAL_PLACES - {"london"}).union("precept precepts tax total should".split(), "abcdefgh")
+_START_OF_OTHER_NAME = ("North ", "South ", "East ", "West ", "Mid ", "Central ", "Greater ", "Commissioner for ")
+_END_OF_OTHER_NAME = regex.compile(r"\w|\.gov| (?i:police|pcc|fire|constabulary|combined|pension|valuation)")
 _FORMAL_WORDS = regex.compile(
     r"""
       ^ (?:the\ )? (?:council\ of\ the\ )?
@@ -70,6 +71,13 @@ def place_in_name(council: str) -> str:
 def has_no_kind(council: str) -> bool:
     """Whether a name is only a place and the word Council."""
     return council.lower().removeprefix("the ") == f"{full_place_in_name(council)} council".lower()
+
+
+def without_label(phrase: str) -> str:
+    """Return a council's name without the capitalised words that a table puts before it: "Band D Elm City Council"."""
+    words = phrase.split()
+    starts = (index + 1 for index, word in enumerate(words[:-1]) if word.lower() in _BEFORE_NAME)
+    return " ".join(words[max(starts, default=0) :])
 
 
 def own_places(text: str) -> set[str]:
@@ -111,7 +119,7 @@ def count_mentions(place: str, text: str) -> int:
         start = text.find(printed)
         while start >= 0:
             end = start + len(printed)
-            is_in_longer_name = text[start - 1 : start].isalpha() or text.endswith(_START_OF_OTHER_PLACE, 0, start)
+            is_in_longer_name = text[start - 1 : start].isalpha() or text.endswith(_START_OF_OTHER_NAME, 0, start)
             if not is_in_longer_name and not _END_OF_OTHER_NAME.match(text, end):
                 total += 1
             start = text.find(printed, end)
