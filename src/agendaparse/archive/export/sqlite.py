@@ -180,9 +180,9 @@ create table packs (
 _FILL_PACKS = """
 insert into packs
 select pack, name, source, pages, text_layer, language, producer, meeting from (
-    select *, row_number() over (partition by pack order by status = 'parsed' desc, id) as place
+    select *, row_number() over (partition by pack order by status = 'parsed' desc, id) as preference
     from files where pack is not null
-) where place = 1
+) where preference = 1
 """
 
 
