@@ -8,7 +8,6 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.numbers.units import names_unit, scales_in
 from agendaparse.grammar.tables.status import is_status
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.layout.wording import Wording
@@ -18,8 +17,8 @@ if TYPE_CHECKING:
     from agendaparse.split.starts import Place, Start
     from agendaparse.utils.readings import Choice
 
-TABLE_WORDING = Wording(is_status=is_status, is_unit=names_unit, scales_in=scales_in)
-"""The words that show whether a table, or one of its rows, continues on the next page."""
+TABLE_WORDING = Wording(is_status=is_status)
+"""The words that show whether a row of a table continues on the next page."""
 
 
 @dataclass(slots=True)

@@ -6,17 +6,16 @@ its test of a header, which also finds one among the rows of a single table, suc
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 from itertools import takewhile
 
 from agendaparse.document import Cell, Step, Table
-from agendaparse.document.rows import texts_by_column
+from agendaparse.document.rows import filled_cells, texts_by_column
+from agendaparse.grammar.numbers.units import names_unit, scales_in
 from agendaparse.grammar.tables.cell_numbers import is_figure, is_numeric
 from agendaparse.grammar.tables.repeated_headers import repeats_header
 from agendaparse.layout.tables.columns import is_whole_amount
 from agendaparse.layout.tables.header_rows import MIN_HEADERS, header_of
 from agendaparse.layout.tables.repeated_headers import count_repeated_rows
-from agendaparse.layout.wording import Wording
 
 _YEAR_OR_UNIT = re.compile(r"\b20\d\d|[£%](?! ?[1-9])")
 
@@ -24,13 +23,12 @@ Row = Sequence[Cell]
 """The cells of a row that have text."""
 
 
-def header_objection(above: Table, below: Table, wording: Wording, *, same_columns: bool) -> Step | None:
+def header_objection(above: Table, below: Table, *, same_columns: bool) -> Step | None:
     """Why the rows of a table may not stand under the header of the one before it; None if they may.
 
     Args:
         above: The earlier table.
         below: The later one.
-        wording: Recognises units and scales.
         same_columns: Whether only a page break parts them. Words above the first figures may then be a row such as
             "Price on request", so they must also look like a header.
     """
@@ -42,51 +40,37 @@ def header_objection(above: Table, below: Table, wording: Wording, *, same_colum
     is_only_header = len(header) == len(above.rows)
     if len(top) == len(below.rows):  # without figures, only its style shows a header
         needs_header = header_of(above).rows > 0 and not (header_of(below).rows or is_bold_header(top[0]))
-        fits = same_columns or needs_header or are_units(top, wording)
+        fits = same_columns or needs_header or are_units(top)
         return None if fits else Step(header_objection, "it has no figures, and needs no header")
-    figures = filled(below.rows[len(top)])
+    figures = filled_cells(below.rows[len(top)])
     if same_columns:
-        if not is_only_header and is_new_header(top, figures, header, wording, starts_page=True):
+        if not is_only_header and is_new_header(top, figures, header, starts_page=True):
             return Step(is_new_header, "it has another header")
-    elif any(_are_above_most(_names(row, wording), figures) for row in top):
+    elif any(_are_above_most(_names(row), figures) for row in top):
         return Step(header_objection, "it has names above its figures")
     elif _has_header_of_numbers(below, above):
         return Step(_has_header_of_numbers, "it has a header of numbers or dates")
-    if not is_only_header and _has_other_scale(top, header, wording):
+    if not is_only_header and _has_other_scale(top, header):
         return Step(_has_other_scale, "its figures have another scale")
     return None
 
 
-def kept_apart(below: Table, objection: Step) -> Table:
-    """A copy of a table that records why it was not joined to the one before it."""
-    return replace(below).note(objection.rule, f"not joined to the table before it, because {objection.reason}")
-
-
-def with_part(above: Table, below: Table, cells: list[Cell], join: Step) -> Table:
-    """The table that two parts make, given all its cells. It keeps the steps of both."""
-    pages = tuple(dict.fromkeys((*above.pages, *below.pages)))
-    own = (step for step in below.steps if step not in above.steps)
-    return replace(above, cells=cells, pages=pages, steps=(*above.steps, join, *own))
-
-
-def is_new_header(
-    rows: Sequence[Row], figures: Row, header: Sequence[Row], wording: Wording, *, starts_page: bool = False
-) -> bool:
+def is_new_header(rows: Sequence[Row], figures: Row, header: Sequence[Row], *, starts_page: bool = False) -> bool:
     """Whether the rows above some figures are another header than the table's own, and not data or a repeat of it.
 
     Such a header shares names with the table's, gives their figures another scale, or stands out. In the middle of a
     page, a row that stands out may be a record in bold, so it must also name a year or a unit above a number.
     """
-    naming = {n: names for n, row in enumerate(rows) if _are_above_most(names := _names(row, wording), figures)}
+    naming = {n: names for n, row in enumerate(rows) if _are_above_most(names := _names(row), figures)}
     if not naming:
         return False
-    known = _known_names(header, wording)
+    known = _known_names(header)
     headings = (cell.text for row in rows for cell in _above_numbers(row, figures) if cell.column)
     may_stand_out = starts_page or any(map(_YEAR_OR_UNIT.search, headings))
     candidates = (_above_numbers(names, figures) for names in naming.values())
     # "On request" may be above every figure, but headers differ.
     distinct = [names for names in candidates if len({cell.text for cell in names}) >= min(2, len(_numbers(figures)))]
-    if distinct and _has_other_scale(rows, header, wording):
+    if distinct and _has_other_scale(rows, header):
         return True
     if not any(_are_known(row, known) or (may_stand_out and _stand_out(row, figures, known)) for row in distinct):
         return False
@@ -100,14 +84,14 @@ def is_bold_header(row: Row) -> bool:
     return sum(cell.text[0].isalpha() for cell in row) >= MIN_HEADERS
 
 
-def are_units(rows: Sequence[Row], wording: Wording) -> bool:
+def are_units(rows: Sequence[Row]) -> bool:
     """Whether some rows have only units after their first column, as the last rows of a header do."""
-    return all(cell.text == "%" or wording.is_unit(cell.text) for row in rows for cell in row if cell.column)
+    return all(cell.text == "%" or names_unit(cell.text) for row in rows for cell in row if cell.column)
 
 
 def rows_above_figures(table: Table) -> list[Row]:
     """The rows above the first that has a figure after its first column."""
-    return list(takewhile(lambda row: not has_figure(row), map(filled, table.rows)))
+    return list(takewhile(lambda row: not has_figure(row), map(filled_cells, table.rows)))
 
 
 def has_figure(row: Row) -> bool:
@@ -115,30 +99,25 @@ def has_figure(row: Row) -> bool:
     return any(cell.column and is_figure(cell.text) for cell in row)
 
 
-def filled(row: Sequence[Cell]) -> Row:
-    """The cells of a row that have text."""
-    return [cell for cell in row if cell.text]
-
-
 def _starts_with_title_and_header(table: Table) -> bool:
-    rows = list(map(filled, table.rows[:2]))
+    rows = list(map(filled_cells, table.rows[:2]))
     return len(rows) == 2 and len(rows[0]) == 1 and is_bold_header(rows[1])
 
 
-def _names(row: Row, wording: Wording) -> list[Cell]:
+def _names(row: Row) -> list[Cell]:
     """The cells after the first column that could name a column, unlike a unit or "n/a"."""
     texts = (cell for cell in row if cell.column and any(map(str.isalnum, cell.text)))
     words = (cell for cell in texts if cell.text.isdecimal() or not is_numeric(cell.text))  # a year is a name
-    return [cell for cell in words if not wording.is_unit(cell.text)]
+    return [cell for cell in words if not names_unit(cell.text)]
 
 
-def _known_names(header: Sequence[Row], wording: Wording) -> list[Cell]:
+def _known_names(header: Sequence[Row]) -> list[Cell]:
     """The names in the rows above a table's figures, down to the heading of its first group."""
     names: list[Cell] = []
     for row in header:
         if names and len(row) == 1 and row[0].column == 0:
             break
-        names += _names(row, wording)
+        names += _names(row)
     return names
 
 
@@ -180,10 +159,10 @@ def _are_copies(row: Row, header: Row) -> bool:
     return repeats_header(texts, known) or repeats_header(known, texts)
 
 
-def _has_other_scale(rows: Sequence[Row], header: Sequence[Row], wording: Wording) -> bool:
+def _has_other_scale(rows: Sequence[Row], header: Sequence[Row]) -> bool:
     """Whether some rows name a scale above their figures that the header does not: "£m" below "£000"."""
-    scales = {scale for row in rows for cell in row if cell.column for scale in wording.scales_in(cell.text)}
-    return not scales <= {scale for row in header for cell in row for scale in wording.scales_in(cell.text)}
+    scales = {scale for row in rows for cell in row if cell.column for scale in scales_in(cell.text)}
+    return not scales <= {scale for row in header for cell in row for scale in scales_in(cell.text)}
 
 
 def _has_header_of_numbers(below: Table, above: Table) -> bool:

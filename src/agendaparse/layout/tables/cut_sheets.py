@@ -7,28 +7,26 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Item, Step, Table
+from agendaparse.document.rows import filled_cells
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.tables.cell_numbers import is_figure, is_numeric
 from agendaparse.layout.tables.columns import Interval, extents_of
 from agendaparse.layout.tables.continuity import (
     are_units,
-    filled,
     has_figure,
     header_objection,
-    kept_apart,
     rows_above_figures,
-    with_part,
 )
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.joined_grids import MAX_HEADING_WORDS, MIN_COLUMNS
+from agendaparse.layout.tables.joins import kept_apart, with_part
 from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_BLANK_ROWS_HEIGHT
-from agendaparse.layout.wording import Wording
 from agendaparse.utils.grouping import group_pairs
 
 MAX_HEADINGS = 2  # between two parts
 
 
-def join_sheet_parts(items: Sequence[Item], wording: Wording) -> list[Item]:
+def join_sheet_parts(items: Sequence[Item]) -> list[Item]:
     """The items of a paper, with each table that continues the one before it joined to that."""
     joined: list[Item] = []
     running_heads = _running_heads(items)
@@ -36,7 +34,7 @@ def join_sheet_parts(items: Sequence[Item], wording: Wording) -> list[Item]:
         may_continue = _has_columns(item) and id(item) not in running_heads
         recent = range(len(joined) - 1, max(len(joined) - 2 - MAX_HEADINGS, -1), -1) if may_continue else ()
         index = next((n for n in recent if _has_columns(joined[n])), None)
-        outcome = None if index is None else _joined([*joined[index:], item], wording)
+        outcome = None if index is None else _joined([*joined[index:], item])
         if isinstance(outcome, Table):
             joined[index:] = [outcome]
         elif outcome and isinstance(item, Table):
@@ -58,7 +56,7 @@ def _has_columns(item: Item) -> bool:
     return isinstance(item, Table) and any(sum(bool(cell.text) for cell in row) > 1 for row in item.rows)
 
 
-def _joined(items: Sequence[Item], wording: Wording) -> Table | Step | None:
+def _joined(items: Sequence[Item]) -> Table | Step | None:
     """One table from two with the blocks between them, or why they are not one. None if they are not even near."""
     above, below = items[0], items[-1]
     if not (isinstance(above, Table) and isinstance(below, Table)):
@@ -66,13 +64,13 @@ def _joined(items: Sequence[Item], wording: Wording) -> Table | Step | None:
     if "tagged" not in (above.method, below.method) and above.method != "ruled":
         return None  # the finder of aligned numbers reads across blank rows itself
     headings = list(blocks_in(items[1:-1]))
-    if not all(map(_is_heading, headings)) or not _are_header_and_figures(above, below, wording):
+    if not all(map(_is_heading, headings)) or not _are_header_and_figures(above, below):
         return None
     if not all(_follows_closely(upper, lower) for upper, lower in pairwise(items)):
         return None
     if _are_boxed_apart(above, below):
         return Step(_are_boxed_apart, "each has its own border, with other columns")
-    if objection := header_objection(above, below, wording, same_columns=False):
+    if objection := header_objection(above, below, same_columns=False):
         return objection
     columns = _columns_above(above, below)
     if not columns or any(cell.text and not _spanned(cell, columns) for cell in below.cells):
@@ -97,12 +95,12 @@ def _spanned(cell: Cell, columns: dict[int, int]) -> list[int]:
     return [columns[n] for n in range(cell.column, cell.column + cell.colspan) if n in columns]
 
 
-def _are_header_and_figures(above: Table, below: Table, wording: Wording) -> bool:
+def _are_header_and_figures(above: Table, below: Table) -> bool:
     """Whether one table names several columns, and the other has figures, or the units that complete a lone header."""
     header, top = rows_above_figures(above), rows_above_figures(below)
     if not any(sum(cell.column > 0 for cell in row) >= MIN_COLUMNS - 1 for row in header):
         return False
-    return len(top) < len(below.rows) or (len(header) == len(above.rows) and are_units(top, wording))
+    return len(top) < len(below.rows) or (len(header) == len(above.rows) and are_units(top))
 
 
 def _are_boxed_apart(above: Table, below: Table) -> bool:
@@ -165,7 +163,7 @@ def _columns_above(above: Table, below: Table) -> dict[int, int]:
 
 def _has_figures_only_under_words(above: Table, below: Table, columns: dict[int, int]) -> bool:
     """Whether all the figures of the lower table would be in columns of words, as those of a key to the upper may."""
-    body = [cell for row in above.rows[len(rows_above_figures(above)) :] for cell in filled(row)]
+    body = [cell for row in above.rows[len(rows_above_figures(above)) :] for cell in filled_cells(row)]
     with_words = {cell.column for cell in body} - {cell.column for cell in body if is_numeric(cell.text)}
     with_figures = {columns.get(cell.column) for cell in below.cells if is_figure(cell.text)}
     return bool(with_figures) and with_figures <= with_words
@@ -173,7 +171,7 @@ def _has_figures_only_under_words(above: Table, below: Table, columns: dict[int,
 
 def _extents(table: Table) -> dict[int, Interval]:
     """The extent of the text in each column. A title, or a text that is alone in its row, may run over the others."""
-    rows = list(map(filled, table.rows))
+    rows = list(map(filled_cells, table.rows))
     if 0 < len(rows[0]) < MIN_COLUMNS and rows[0][0].column == 0 and not has_figure(rows[0]):
         del rows[0]
     cells = (cell for row in rows if len(row) > 1 for cell in row if cell.colspan == 1)

@@ -1,8 +1,10 @@
-"""Decide which rows of a table are its captions and its column headers."""
+"""Decide which rows of a table are its captions and its column headers.
+
+`_count_header_rows` lists the rules in their order, and `inspect --table` prints those that applied.
+"""
 
 from collections.abc import Sequence
-from itertools import groupby, islice
-from math import ceil
+from itertools import groupby
 from string import ascii_lowercase
 
 from agendaparse.document import Cell, Step, Table, TableHeader
@@ -81,13 +83,13 @@ def _count_title_rows(rows: Rows) -> int:
         size = len(filled_cells(row))
         if size >= MIN_HEADERS:
             break
-        if has_figure(row) or _has_one_status(row):
+        if has_numeric_data(row) or _has_one_status(row):
             return 0
         sizes.append(size)
     count = len(sizes)
     if not 0 < count <= MAX_TITLE_ROWS:
         return 0
-    figures = next(filter(has_figure, rows[count + 1 : count + MAX_ROWS_TO_UNITS]), None)
+    figures = next(filter(has_numeric_data, rows[count + 1 : count + MAX_ROWS_TO_UNITS]), None)
     if figures is None:
         return 0
     if sizes[0] > 1 and sizes[-1]:  # a header or the first field of a form, unless a blank row sets it apart
@@ -183,7 +185,7 @@ def _to_usual_names(rows: Rows, count: int) -> int:
 def _to_units(rows: Rows, count: int) -> int:
     """Extend a header down to a row of units ("£000") that is above all figures."""
     for number, row in enumerate(rows[: min(MAX_ROWS_TO_UNITS, len(rows) - 1)], 1):
-        if has_figure(row):
+        if has_numeric_data(row):
             break
         label = next((cell.text for cell in row if cell.column == 0), "")
         is_group = number > 1 and bool(label) and not names_unit(label)  # "Income | £ | £"
@@ -193,12 +195,12 @@ def _to_units(rows: Rows, count: int) -> int:
 
 
 def _to_first_figures(rows: Rows, count: int) -> int:
+    """Extend a header down to the first figures, in a table with many of them."""
     above = _count_rows_above_numbers(rows)
-    return above if above > count and _has_many_numbers(rows[above:]) else count
-
-
-def _with_column_numbers(rows: Rows, count: int) -> int:
-    return count + 1 if 0 < count < len(rows) - 1 and _numbers_columns(rows[count]) else count
+    if above <= count:
+        return count
+    texts = [cell.text for row in rows[above:] for cell in row if cell.text]
+    return above if sum(map(is_numeric_data, texts)) >= NUMERIC_SHARE * len(texts) else count
 
 
 def _with_lower_levels(rows: Rows, count: int) -> int:
@@ -217,13 +219,14 @@ def _without_group_heading(rows: Rows, count: int) -> int:
     return count - 1 if count > first + 1 and is_labelled_heading_row(rows[count - 1]) else count
 
 
-def _numbers_columns(row: Row) -> bool:
-    """Whether a row only counts the columns: "(1) (2) (3)", "a b c"."""
-    matches = [_COLUMN_NUMBER.fullmatch(cell.text) for cell in row if cell.text]
+def _with_column_numbers(rows: Rows, count: int) -> int:
+    """Extend a header by a row that only counts the columns: "(1) (2) (3)", "a b c"."""
+    if not 0 < count < len(rows) - 1:
+        return count
+    matches = [_COLUMN_NUMBER.fullmatch(cell.text) for cell in rows[count] if cell.text]
     marks = [match[1].lower() for match in matches if match]
-    if len(marks) < max(len(matches), MIN_HEADERS):
-        return False
-    return marks in ([str(number) for number in range(1, len(marks) + 1)], list(ascii_lowercase[: len(marks)]))
+    series = [str(number) for number in range(1, len(marks) + 1)], list(ascii_lowercase[: len(marks)])
+    return count + 1 if len(marks) == len(matches) >= MIN_HEADERS and marks in series else count
 
 
 def _continues_header(rows: Rows, index: int) -> bool:
@@ -231,7 +234,7 @@ def _continues_header(rows: Rows, index: int) -> bool:
 
     It may have a label if the row above only names groups of columns.
     """
-    if index >= min(MAX_ROWS_TO_UNITS, len(rows) - 1) or has_figure(rows[index]) or _has_one_status(rows[index]):
+    if index >= min(MAX_ROWS_TO_UNITS, len(rows) - 1) or has_numeric_data(rows[index]) or _has_one_status(rows[index]):
         return False
     names = [cell for cell in rows[index] if cell.text and cell.column]
     if not names or any(_NO_FIGURE.fullmatch(cell.text) for cell in names):
@@ -308,7 +311,7 @@ def _count_rows_above_numbers(rows: Rows) -> int:
         filled = filled_cells(row)
         dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
         has_ratios = count > 0 and len(filled) > 2 and all(_NINTHS.fullmatch(cell.text) for cell in filled[1:3])
-        if dated or has_ratios or has_figure(filled):
+        if dated or has_ratios or has_numeric_data(filled):
             return count
         if count and _starts_body(filled, rows[count - 1]) and _is_above_figures(rows, count):
             return count
@@ -324,7 +327,7 @@ def _count_rows_above_numbers(rows: Rows) -> int:
 def _is_above_figures(rows: Rows, index: int) -> bool:
     """Whether figures follow a row before any row of units does, which would end a header."""
     for row in rows[index:]:
-        if has_figure(row):
+        if has_numeric_data(row):
             return True
         if is_row_of_units([cell.text for cell in row]):
             return False
@@ -360,14 +363,8 @@ def _has_one_status(row: Row) -> bool:
     return len(named or lights) == 1
 
 
-def _has_many_numbers(rows: Rows) -> bool:
-    texts = [cell.text for row in rows for cell in row if cell.text]
-    needed = ceil(NUMERIC_SHARE * len(texts))
-    return len(list(islice(filter(is_numeric_data, texts), needed))) == needed
-
-
-def has_figure(row: Row) -> bool:
-    """Whether a row has a figure, or a cell with one on each line."""
+def has_numeric_data(row: Row) -> bool:
+    """Whether any cell of a row is a figure, or has one on each line."""
     return any(has_digits(cell.text) and (is_numeric_data(cell.text) or is_stack(cell)) for cell in row)
 
 

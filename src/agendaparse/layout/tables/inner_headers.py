@@ -5,9 +5,10 @@ from dataclasses import replace
 from itertools import groupby, pairwise
 
 from agendaparse.document import Box, Step, Table
+from agendaparse.document.rows import filled_cells
 from agendaparse.grammar.tables.cell_numbers import is_amount
 from agendaparse.grammar.tables.repeated_headers import squeezed
-from agendaparse.layout.tables.continuity import Row, filled, has_figure, is_bold_header, is_new_header
+from agendaparse.layout.tables.continuity import Row, has_figure, is_bold_header, is_new_header
 from agendaparse.layout.tables.cut_rows import moved
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS, MIN_HEADERS
 from agendaparse.layout.wording import Wording
@@ -17,7 +18,7 @@ def split_at_headers(table: Table, wording: Wording) -> list[Table]:
     """The tables that are printed one below another in a table's columns; usually only the table itself."""
     if table.width < MIN_HEADERS:
         return [table]
-    rows = list(map(filled, table.rows))
+    rows = list(map(filled_cells, table.rows))
     starts = _starts(rows, wording.is_status)
     step = Step(_starts, "split at a bold row with other names than its header")
     if not starts:
@@ -64,7 +65,7 @@ def _starts_between_figures(rows: Sequence[Row], wording: Wording) -> list[int]:
             start = max(start, end - MAX_HEADER_ROWS)
             start = next((index for index in range(start, end) if len(rows[index]) > 1), end)
             has_status = any(wording.is_status(cell.text) for row in rows[start:end] for cell in row)
-            if start < end and not has_status and is_new_header(rows[start:end], rows[end], header, wording):
+            if start < end and not has_status and is_new_header(rows[start:end], rows[end], header):
                 has_title = start > indexes[0] and len(rows[start - 1]) == 1
                 starts.append(start - 1 if has_title else start)
                 header = rows[start:end]

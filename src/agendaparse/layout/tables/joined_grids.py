@@ -13,7 +13,6 @@ from agendaparse.layout.tables.continuity import header_objection
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import RuledGrid, could_be_table, distinct_positions
 from agendaparse.layout.tables.tolerances import MAX_BLANK_ROWS_HEIGHT, MAX_SPACER_WIDTH
-from agendaparse.layout.wording import Wording
 from agendaparse.utils.grouping import join_consecutive
 
 MIN_COLUMNS = 3  # in a table that continues below a blank row
@@ -21,14 +20,14 @@ MAX_HEADING_WORDS = 6  # between its parts
 SHARED_RULES = 0.8  # of the horizontal rules continue across a spacer column
 
 
-def join_grids(grids: list[RuledGrid], runs: Sequence[Run], page: int, wording: Wording) -> list[RuledGrid]:
+def join_grids(grids: list[RuledGrid], runs: Sequence[Run], page: int) -> list[RuledGrid]:
     """The grids of a page from top to bottom, with the parts of each table joined."""
     if len(grids) < 2 or not any(map(could_be_table, grids)):
         return grids
     grids = join_consecutive(grids, lambda left, right: _continues_beside(left, right, runs), _joined_beside)
     return join_consecutive(
         grids,
-        lambda above, below: _continues_below(above, below, runs, page, wording),
+        lambda above, below: _continues_below(above, below, runs, page),
         lambda above, below: _joined_below(above, below, runs),
     )
 
@@ -70,7 +69,7 @@ def _joined_beside(left: RuledGrid, right: RuledGrid) -> RuledGrid:
     return grid
 
 
-def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], page: int, wording: Wording) -> bool:
+def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], page: int) -> bool:
     """Whether a grid has the columns of the one above and no header, with at most headings and totals between them."""
     if not 0 < below.ys[0] - above.ys[-1] <= MAX_BLANK_ROWS_HEIGHT or above.columns < MIN_COLUMNS:
         return False
@@ -84,7 +83,7 @@ def _continues_below(above: RuledGrid, below: RuledGrid, runs: Sequence[Run], pa
     if not all(map(_could_be_row, _lines_in(_space_between(above, below), runs))):
         return False
     upper, lower = (fill_grid(grid, runs, page).table for grid in (above, below))
-    return header_objection(upper, lower, wording, same_columns=False) is None
+    return header_objection(upper, lower, same_columns=False) is None
 
 
 def _opens_later_page(grid: RuledGrid, runs: Sequence[Run], page: int) -> bool:

@@ -42,7 +42,7 @@ def find_ruled_tables(
         grids = [grid for grid in grids if not _is_inside(grid.box.mid_x, grid.box.mid_y, taken)]
         rules = [rule for rule in rules if not _is_inside((rule.start + rule.end) / 2, rule.at, taken)]
     grids = [part for grid in _without_bands(grids) for part in parted(grid)]
-    grids = join_grids(grids, runs, page.number, wording)
+    grids = join_grids(grids, runs, page.number)
     strips = [grid for grid in grids if _is_strip(grid, rules)]
     closed = (
         with_outer_labels(grid, runs, grids) for grid in grids if not _is_strip(grid, rules) and could_be_table(grid)

@@ -22,7 +22,7 @@ def joined_across_pages(pages: Iterable[PageLayout], wording: Wording) -> list[I
     for item in (item for page in pages for item in page.items):
         if isinstance(item, Table):
             for table in _split_at_gaps(item):
-                add_table(items, table, wording)
+                add_table(items, table)
         elif any(read_stamp(other.text) for other in (*items[-1:], item)):
             items.append(item)
         else:
