@@ -64,3 +64,24 @@ def test_a_page_number_in_the_box_of_a_footer_is_still_removed():
         canvas.grid(XS[:3], [795, 813]).fill([["Harbour Board", str(number)]], XS[:3], [795, 813])
     (section,) = parse_pages(pages).sections
     assert [block.text[:11] for block in section.blocks] == ["The council"] * 3
+
+
+def long_list(header, top):
+    """Four pages with a header at the top of each, and rows of sums from a height."""
+    pages = [Canvas(number) for number in range(1, 5)]
+    for page, canvas in enumerate(pages):
+        for line, row in enumerate(header):
+            canvas.fill([row], XS, [30 + 13 * line, 0])
+        for line, letter in enumerate("ABCDEFGH"):
+            sums = [f"{1000 + 331 * page + 17 * line + column:,}" for column in range(1, len(header[0]))]
+            canvas.fill([[f"{letter}{'aeio'[page]}ton", *sums]], XS, [top + 14 * line, 0])
+    return [table[0] for table in tables_of(parse_pages(pages))]
+
+
+def test_a_header_of_two_texts_on_each_page_is_no_running_head():
+    assert long_list([["Scheme", "Cost"]], 45) == ["Scheme|Cost"]
+    assert long_list([["", "2031/32", "2032/33"], ["", "£000", "£000"]], 58) == ["|2031/32 £000|2032/33 £000"]
+
+
+def test_a_running_head_of_two_texts_is_no_header():
+    assert long_list([["Cabinet", "May"]], 70) == [""]

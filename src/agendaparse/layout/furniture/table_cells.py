@@ -2,8 +2,9 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from agendaparse.document import Page
+from agendaparse.document import Line, Page
 from agendaparse.grammar.numbers.pages import bare_page_number
+from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
 from agendaparse.layout.aligned_tables.numeric import numeric_header_runs
 from agendaparse.layout.aligned_tables.rated import rated_header_runs
@@ -15,18 +16,28 @@ from agendaparse.layout.wording import Wording
 from agendaparse.utils.grouping import group_by
 
 MAX_PAGE_NUMBERS = 2  # on one line: the pack's and the paper's own
+MAX_ROW_STEP = 2.0  # line heights from a header to the middle of the row below
 
 
 def table_headers(strips: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> set[int]:
     """The ids of the strips that head a table of statuses or of figures, and so repeat as a running head does."""
     runs: set[int] = set()
     for page, on_page in group_by(strips, lambda strip: strip.page).items():
+        lines = lines_of((run for strip in on_page for run in strip.runs), page) if len(on_page) > 1 else []
         if len(on_page) >= MIN_COLUMNS:
-            lines = lines_of((run for strip in on_page for run in strip.runs), page)
             runs.update(map(id, rated_header_runs(lines, wording)))
-            if any(len(line.segments) >= MIN_COLUMNS for line in lines):
-                runs.update(map(id, numeric_header_runs(lines_of(pages[page].runs, page))))
+        if any(_may_head_columns(line, pages[page]) for line in lines):
+            runs.update(map(id, numeric_header_runs(lines_of(pages[page].runs, page))))
     return {id(strip) for strip in strips if id(strip.run) in runs}
+
+
+def _may_head_columns(line: Line, page: Page) -> bool:
+    """Whether a line has many parts, or two with a number directly below the last. Many running heads have two."""
+    if len(line.segments) != 2:
+        return len(line.segments) >= MIN_COLUMNS
+    last = line.segments[-1].box
+    near = (run for run in page.runs if last.bottom < run.box.mid_y < last.bottom + MAX_ROW_STEP * last.height)
+    return any(run.box.overlap_x(last) > 0 and is_numeric(run.text) for run in near)
 
 
 def numbers_in_tables(strips: Sequence[MarginStrip], pages: Mapping[int, Page], grids: GridCache) -> set[int]:
