@@ -11,7 +11,7 @@ from tests.matching.papers import agenda, minutes, report, tracker, unnamed
 
 pytestmark = pytest.mark.extended
 
-PIER = unnamed(report("Pier Lease", "the pier be let"))
+PIER = unnamed(report("Pier Lease", "the pier be let for £900"))
 DOCK = report("Dock Fees", "the fees be raised")
 MINUTES = minutes({"Ferry": "the ferry be sold"})
 FIRST = {
@@ -21,7 +21,7 @@ FIRST = {
 }  # fmt: skip
 SECOND = {
     "loose/pier.md": f"{PIER}\n",
-    "june/dock.md": DOCK.replace("the options.", "the options. A walrus has since arrived."),
+    "june/dock.md": DOCK.replace("the options.", "the options. A walrus has since cost £40."),
     "later/pack.md": f"{agenda('Minutes', 'Roads Action Tracker', day=25)}\n---\n\n{MINUTES}",
     "later/roads.md": tracker("Roads"),
     "homes/homes.md": tracker("Homes", period="Quarter 2 2030/31"),
@@ -53,6 +53,13 @@ def test_a_search_of_the_last_run_has_only_what_is_new(out, words, is_new):
     with agendaparse.open_archive(out) as archive:
         assert len({hit.citation.pack for hit in archive.search(words)}) == 1
         assert bool(archive.search(words, since_run=True)) == is_new
+
+
+@pytest.mark.parametrize(("words", "is_new"), [("pier", False), ("walrus", True)])
+def test_the_figures_of_the_last_run_are_only_the_new_ones(out, words, is_new):
+    with agendaparse.open_archive(out) as archive:
+        assert len(archive.figures(words)) == 1
+        assert bool(archive.figures(words, since_run=True)) == is_new
 
 
 def test_a_query_of_the_last_run_has_only_what_is_new(out):

@@ -82,6 +82,7 @@ def main() -> None:
             indexing = timed(archive.search, '"qqq"')
             common = statistics.median(timed(archive.search, "council") for _ in range(3))
             times = [timed(archive.search, case["query"]) for case in cases]
+            figure_indexing = timed(archive.figures, '"qqq"')
             searches = sum(timed(archive.search, words) for words in SUMS)
             figures = sum(timed(archive.figures, words) for words in SUMS)
             best_figures = sum(timed(partial(archive.figures, limit=20), words) for words in SUMS)
@@ -89,7 +90,8 @@ def main() -> None:
         print(
             f"{pages:,} pages: index of {size / 1e6:.1f} MB in {indexing:.1f} s; 'council' {common:.2f} s; "
             f"median query {statistics.median(times):.2f} s, slowest {max(times):.2f} s; "
-            f"figures take {figures / searches:.1f} searches, or {best_figures / searches:.1f} with limit=20"
+            f"figures are indexed in {figure_indexing:.1f} s, and "
+            f"take {figures / searches:.1f} searches, or {best_figures / searches:.1f} with limit=20"
         )
 
 

@@ -48,3 +48,8 @@ def test_the_last_cell_is_money_only_if_its_table_shows_that(caption, table, exp
     headers, *rows = (row.split("|") for row in table.split(";"))
     cell = list(read_money(headers, rows, [caption]))[-1][-1]
     assert (cell.amount.pounds or ("unclear" if cell.is_money else "not money")) == expected
+
+
+def test_a_number_that_names_its_row_is_no_money():
+    rows = read_money(["Bedrooms", "Rent"], [["1", "96.40"], ["2", "108.15"]], ["Weekly rents (£)"])
+    assert [[cell.is_money for cell in row] for row in rows] == [[False, True]] * 2

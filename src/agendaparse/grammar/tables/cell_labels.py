@@ -8,20 +8,23 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import read_amount
-from agendaparse.grammar.numbers.units import names_unit
+from agendaparse.grammar.numbers.units import names_unit, unit_of
 from agendaparse.grammar.numbers.years import find_periods
-from agendaparse.grammar.tables.cell_years import CALENDAR_YEAR, time_in, time_of_row, year_of_table, years_of_row
+from agendaparse.grammar.tables.cell_numbers import YEAR
+from agendaparse.grammar.tables.cell_years import time_in, time_of_row, year_of_table, years_of_row
 from agendaparse.grammar.tables.money_columns import is_row_of_units, names_money
 from agendaparse.grammar.tables.payments import is_total_label
 from agendaparse.grammar.tables.row_units import MAX_LABEL_CHARS
 
 SEPARATOR = " · "
 MAX_CODE_CHARS = 2  # of a row's name that means nothing without its header: "D" under "Band"
+MAX_HEADER_WORDS = 8  # of a header among the rows
 
+_REMARK = regex.compile(r"\b(?:for|in|from|since|until) \d")  # "New for 2026/27"
 _NO_WORDS = regex.compile(r"(?i)\W*|n/?a|nil|tb[ac]")
 _FLAG = regex.compile(r"(?i)[a-z]|yes|no")
 _CLAUSE_LABEL = regex.compile(r"\(\w{1,4}\)")
-_SMALL_NUMBER = regex.compile(r"\d{1,3}")
+_SMALL_NUMBER = regex.compile(r"\d{1,2}|[\d.]{1,6}%")
 _INTRODUCES = regex.compile(r"(?i)\b(?:tables?|below|follow(?:s|ing))\b|[^.!?’”\"')]$")  # or it has no full stop
 
 
@@ -80,7 +83,9 @@ def _column_of_numbered_names(
 ) -> int | None:
     """The first column of numbers, if they are small and plain, more follow, and its header is not that of money."""
     column = min((start for start in starts if start is not None), default=None)
-    if column is None or names_money(headers[column]) or time_in(headers[column]).is_named:
+    if column is None or time_in(headers[column]).is_named:
+        return None
+    if names_money(headers[column]) and unit_of(headers[column]) != "%":
         return None
     numbered = [row for row, start in zip(rows, starts, strict=True) if start == column]
     if not all(_SMALL_NUMBER.fullmatch(row[column]) for row in numbered):
@@ -94,7 +99,7 @@ def _first_figure(row: Sequence[str]) -> int | None:
     if not numbers or names_unit(row[numbers[0]]):  # "£000"
         return None
     if len(numbers) > 1 and numbers[0] == 0:
-        is_year = CALENDAR_YEAR.fullmatch(row[0]) or time_in(row[0]).year
+        is_year = YEAR.fullmatch(row[0]) or time_in(row[0]).year
         if is_year or any(row[1 : numbers[1]]):
             return numbers[1]
     return numbers[0]
@@ -197,8 +202,10 @@ def _with_spanning_years(headers: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _is_row_of_years(row: Sequence[str], figure_columns: set[int]) -> bool:
+    """Whether a row heads the figures below it, and does not just have a remark in place of its own."""
     over_figures = [text for column, text in enumerate(row) if column in figure_columns]
-    return any(len(text) <= MAX_LABEL_CHARS and find_periods(text) for text in over_figures)
+    headers = (text for text in over_figures if len(text.split()) <= MAX_HEADER_WORDS and not _REMARK.search(text))
+    return any(map(find_periods, headers))
 
 
 def _stacked(upper: Sequence[str], lower: Sequence[str]) -> list[str]:

@@ -7,9 +7,9 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.sum_years import names_other_time
 from agendaparse.grammar.numbers.years import find_periods, year_of
+from agendaparse.grammar.tables.cell_numbers import YEAR
 from agendaparse.grammar.tables.row_units import MAX_LABEL_CHARS
 
-CALENDAR_YEAR = regex.compile(r"(?:19|20)\d\d")
 _RELATIVE_TIME = regex.compile(r"(?i)\b(?:current|existing|present|previous|old|(?:year|yr) ?\d)\b")
 
 
@@ -25,7 +25,7 @@ class NamedTime(NamedTuple):
 def time_in(text: str, *, is_header: bool = False) -> NamedTime:
     """Return the time that a header or a row's words name."""
     periods = find_periods(text, is_header=is_header)
-    is_named = bool(periods or names_other_time(text) or CALENDAR_YEAR.search(text))
+    is_named = bool(periods or names_other_time(text) or YEAR.search(text))
     return NamedTime(is_named, year_of(periods), any(period.end - period.start == len(text) for period in periods))
 
 

@@ -692,9 +692,11 @@ class _MoneyColumns:
 
     @cached_property
     def _has_row_numbers(self) -> bool:
-        """Whether the first column numbers the rows, before their names and figures: "2.9", "2.10"."""
+        """Whether the first column numbers the rows, "2.9" and "2.10" before their names, or names them: "Bedrooms"."""
         first, *others = self._numbers
-        if len(first) < 2 or not any(others) or others[0] or self._payments or names_money(self._headers[0]):
+        if len(first) < 2 or not any(others) or self._payments or names_money(self._headers[0]):
+            return False
+        if others[0] and not (self._headers[0] and all(map(str.isdecimal, first))):
             return False
         if _NAMES_YEAR.search(self._headers[0]) or not all(map(_ROW_NUMBER.fullmatch, first)):
             return False

@@ -10,7 +10,7 @@ from operator import attrgetter
 from typing import Final, NamedTuple
 
 from agendaparse.archive.query.search.terms import Query, Term
-from agendaparse.figures.printed import BlockFigures, PrintedFigure
+from agendaparse.figures.printed import BlockFigures
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.years import find_periods, year_of
 from agendaparse.models.figure import FigureUnit
@@ -81,24 +81,26 @@ def wordings_of(blocks: Sequence[BlockFigures], tokens: Callable[[str], str]) ->
     amounts = ({distinct_amount(printed.amount) for printed in block.figures} - {None} for block in blocks)
     printings = Counter(chain.from_iterable(amounts))
     for block in blocks:
-        yield [_wording(block, printed, printings[abs(printed.amount or 0)], tokens) for printed in block.figures]
-
-
-def _wording(block: BlockFigures, printed: PrintedFigure, printings: int, tokens: Callable[[str], str]) -> Wording:
-    title = block.title or ""
-    caption = title if block.is_table else ""
-    return Wording(
-        amount=printed.amount,
-        year=printed.year,
-        nearby_year=None if printed.year else year_of(find_periods(printed.label) or find_periods(title)),
-        printings=printings,
-        is_change=any(map(_NAMES_CHANGE.search, (printed.own_words, caption))),
-        is_supposed=any(map(_SUPPOSES.search, (printed.own_words, caption))),
-        own=tokens(printed.own_words),
-        label=tokens(printed.label) + tokens(printed.group or ""),
-        title=tokens(title),
-        context=tokens(block.context),
-    )
+        title = block.title or ""
+        caption = title if block.is_table else ""
+        title_year = year_of(find_periods(title))
+        lists_changes = _NAMES_CHANGE.search(caption) is not None
+        lists_supposed = _SUPPOSES.search(caption) is not None
+        yield [
+            Wording(
+                amount=printed.amount,
+                year=printed.year,
+                nearby_year=None if printed.year else year_of(find_periods(printed.label)) or title_year,
+                printings=printings[abs(printed.amount or 0)],
+                is_change=lists_changes or _NAMES_CHANGE.search(printed.own_words) is not None,
+                is_supposed=lists_supposed or _SUPPOSES.search(printed.own_words) is not None,
+                own=tokens(printed.own_words),
+                label=tokens(printed.label) + tokens(printed.group or ""),
+                title=tokens(title),
+                context=tokens(block.context),
+            )
+            for printed in block.figures
+        ]
 
 
 def distinct_amount(amount: float | None) -> float | None:
