@@ -415,7 +415,8 @@ def test_a_vote_is_deleted_without_its_motion(browser: Any, tmp_path: Path) -> N
     assert [one.path for one in pack.corrections] == [f"{MOTION}.vote"]
     start_correcting(browser, tmp_path, corrections=saved)
     press(browser, f"{MOTION}.vote", "Restore vote")
-    assert browser.execute_script("return correctionsFile()")["changes"] == []
+    (kept,) = browser.execute_script("return correctionsFile()")["changes"]
+    assert (kept["path"], kept["value"]) == (f"{MOTION}.vote.ayes.count", 5)
 
 
 def test_records_inside_an_added_record_are_saved_with_it(browser: Any, tmp_path: Path) -> None:
