@@ -61,12 +61,6 @@ DECISIONS: Final = define_record_table(
     "decisions",
     "A decision of a meeting, a member or an officer, once, however it was recorded. This is a view.",
     [
-        (
-            "decision_key",
-            TEXT,
-            "Its meeting and a hash of its words. Unlike `id`, it stays the same in a new edition of its minutes, "
-            "unless those words change.",
-        ),
         ("number", TEXT, "Number of its minute, as printed."),
         ("title", TEXT, "Title of that minute, or of the record."),
         ("text", TEXT, "The resolution, else the motion, verbatim; null when printed only by reference."),
@@ -87,6 +81,12 @@ DECISIONS: Final = define_record_table(
         FILE,
         URL,
         PAPER_NEEDS_REVIEW,
+        (
+            "decision_key",
+            TEXT,
+            "Its meeting and a hash of its words. Unlike `id`, it stays the same in a new edition of its minutes, "
+            "unless those words change.",
+        ),
         ("minute", TEXT, "The minute it is in.", "minutes.id"),
         ("resolution", TEXT, "Its row in `resolutions`, if it has one.", "resolutions.id"),
         ("motion", TEXT, "The motion that was carried; null if none was minuted, or if uncertain.", "motions.id"),
