@@ -407,3 +407,9 @@ def test_a_centred_title_on_the_next_page_does_not_continue_a_cell():
 @pytest.mark.parametrize(("upper", "lower", "fill"), [(None, 0xFF0000, 0xFF0000), (0x00B050, 0xFF0000, 0x00B050)])
 def test_a_cut_cell_has_the_fill_of_its_lower_half_if_the_upper_has_none(upper, lower, fill):
     assert join_cells(Cell(1, 2, fill=upper), Cell(2, 2, fill=lower)).fill == fill
+
+
+def test_a_footnote_between_two_parts_follows_their_table():
+    note = Block(text="² Before tax.", pages=(1,))
+    table, last = stitch([part(1, ROWS), note, part(2, [["1.4", "Trees", "Red"]])])
+    assert (table.pages, last) == ((1, 2), note)
