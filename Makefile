@@ -152,7 +152,7 @@ floors: $(VENV)/installed-check ## raise the floors of the accuracy gate to the 
 	$(BIN)/python -m tools.accuracy.floors
 
 # Fit the weights for kinds of papers and headings of minutes, and score them. `make train ARGS=--help` lists the options.
-train: $(VENV)/installed-dev ## fit the weights for kinds of paper and item headings
+train: $(VENV)/installed-dev ## fit the weights for kinds of paper, item headings and pictures
 	$(BIN)/python -m tools.training $(ARGS)
 
 # Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.14 and later.

@@ -1,28 +1,19 @@
 """Find the charts that are drawn on a page, whose titles look like headings and whose scales like tables."""
 
-import re
 from bisect import bisect
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
-from math import isclose
 from typing import NamedTuple
 
-from agendaparse.document import Box, Page, Run, Shape
-from agendaparse.grammar.values import parse_float
+from agendaparse.document import Box, Page, Shape
+from agendaparse.document.scales import Tick, sideways_scales, ticks_of, upright_scales
 from agendaparse.layout.tolerances import ALIGNED_PT
-from agendaparse.utils.grouping import group_by, group_consecutive
+from agendaparse.utils.grouping import group_by
 
-MIN_TICKS = 4  # of a scale
 MIN_BARS = 3  # of different lengths
 MIN_PLOT_PT = 40.0  # the width and the height of a pie or of a plotted line
 MIN_FRAME_PT = 90.0  # the width and the height of a chart
 MAX_FRAME_SHARE = 0.6  # of the page's area; a larger one is a border or a background
 MAX_TITLE_RISE_PT = 50.0  # from the top of a scale to that of its title, in a chart without a frame
-
-_TICK = re.compile(r"(?P<minus>[-−(]?)£?(?P<number>\d[\d,]{0,14}(?:\.\d{1,4})?) ?(?:%|k|m|bn)?\)?")
-_NIL = ("-", "–", "£-")  # as accounts print zero, beside "(20)" for a negative number
-
-_Tick = tuple[Run, float]  # a number that may be on a scale, and its value
 
 
 class Chart(NamedTuple):
@@ -45,7 +36,7 @@ def find_charts(page: Page) -> list[Chart]:
     """The charts of a page: each frame around a scale, bars or a plot, and each scale without a frame."""
     frames = [shape.box for shape in page.shapes if _may_frame_chart(shape, page)]
     charts: dict[Box, Chart] = {}
-    for scale in _scales(_ticks(page.runs)):
+    for scale in upright_scales(ticks_of(page.runs)):
         frame = _frame_around(scale, frames)
         box = frame or Box(scale.x1, scale.top - MAX_TITLE_RISE_PT, page.width, scale.bottom)
         charts[box] = Chart(box, frame is not None, scale)
@@ -76,10 +67,10 @@ def plot_areas(page: Page) -> list[Box]:
     """
     if not page.shapes:
         return []
-    numbers = _ticks(page.runs)
-    areas = [area for scale in _sideways_scales(numbers) if (area := _plot_along(scale, page.shapes))]
+    numbers = ticks_of(page.runs)
+    areas = [area for scale in sideways_scales(numbers) if (area := _plot_along(scale, page.shapes))]
     areas += _figures_after_bars(numbers, page.shapes)
-    for scale in _scales(numbers):
+    for scale in upright_scales(numbers):
         if level := _level_with_ticks(scale, page):
             frames = [shape.box for shape in page.shapes if _may_frame_chart(shape, page)]
             areas.append(scale._replace(x1=(_frame_around(scale, frames) or Box.around(level)).x1))
@@ -106,7 +97,7 @@ def _shapes_beside(scale: Box, page: Page) -> list[Shape]:
     return [shape for shape in page.shapes if shape.box.x0 >= scale.x1 and shape.box.overlap_y(scale) > 0]
 
 
-def _plot_along(ticks: Sequence[_Tick], shapes: Sequence[Shape]) -> Box | None:
+def _plot_along(ticks: Sequence[Tick], shapes: Sequence[Shape]) -> Box | None:
     """The area of a sideways scale with the bars that start at its zero. A table's header is inside a fill's edge."""
     scale = [run.box for run, _ in ticks]
     zero = next(run.box for run, value in ticks if value == 0)
@@ -124,7 +115,7 @@ def _plot_along(ticks: Sequence[_Tick], shapes: Sequence[Shape]) -> Box | None:
     return area._replace(x1=scale[-1].mid_x + scale[1].mid_x - scale[0].mid_x)  # a figure may be past the last tick
 
 
-def _figures_after_bars(numbers: Sequence[_Tick], shapes: Sequence[Shape]) -> Iterator[Box]:
+def _figures_after_bars(numbers: Sequence[Tick], shapes: Sequence[Shape]) -> Iterator[Box]:
     """The figures at the ends of sideways bars, which need no scale. Bars between the rules of a table are its own."""
     baselines = [run.baseline for run, _ in numbers]
     fills = (shape.box for shape in shapes if shape.kind == "area")
@@ -175,52 +166,3 @@ def _bars(shapes: Sequence[Shape]) -> Iterator[Box]:
     for bars in (*upright.values(), *sideways.values()):
         if len({round(bar.width + bar.height) for bar in bars}) >= MIN_BARS:
             yield Box.around(bars)
-
-
-def _ticks(runs: Sequence[Run]) -> list[_Tick]:
-    """The runs that are only a number, from the top down."""
-    ticks = [(run, value) for run in runs if not run.rotation and (value := _tick_value(run.text)) is not None]
-    return sorted(ticks, key=lambda tick: tick[0].baseline)
-
-
-def _sideways_scales(numbers: Sequence[_Tick]) -> Iterator[list[_Tick]]:
-    """The lines of numbers that include zero, and rise in equal steps at equal distances."""
-    for line in group_by(numbers, lambda tick: round(tick[0].baseline)).values():
-        line.sort(key=lambda tick: tick[0].box.x0)
-        for ticks in group_consecutive(line, lambda before, tick: tick[1] > before[-1][1]):
-            if len(ticks) < MIN_TICKS or all(value != 0 for _, value in ticks):
-                continue
-            steps = [(right.box.mid_x - left.box.mid_x, high - low) for (left, low), (right, high) in pairwise(ticks)]
-            if all(_is_same_step(step, steps[0]) for step in steps):
-                yield ticks
-
-
-def _scales(numbers: Sequence[_Tick]) -> Iterator[Box]:
-    """The columns of numbers that fall in equal steps at equal distances. Numbered rows and years rise instead."""
-    columns = (
-        *group_by(numbers, lambda tick: round(tick[0].box.x1 / ALIGNED_PT)).values(),
-        *group_by(numbers, lambda tick: round(tick[0].box.x0 / ALIGNED_PT)).values(),
-    )
-    for column in columns:
-        # Charts that are one above another have their scales in one column.
-        for ticks in group_consecutive(column, lambda above, tick: tick[1] < above[-1][1]):
-            if len(ticks) < MIN_TICKS:
-                continue
-            steps = [(lower.baseline - upper.baseline, high - low) for (upper, high), (lower, low) in pairwise(ticks)]
-            if all(_is_same_step(step, steps[0]) for step in steps):
-                yield Box.around(run.box for run, _ in ticks)
-
-
-def _is_same_step(step: tuple[float, float], first: tuple[float, float]) -> bool:
-    """Whether two steps of a scale, each a distance and a change in value, are equal."""
-    distance, change = step
-    return isclose(change, first[1]) and abs(distance - first[0]) <= ALIGNED_PT
-
-
-def _tick_value(text: str) -> float | None:
-    if text.strip() in _NIL:
-        return 0.0
-    match = _TICK.fullmatch(text.strip())
-    if match is None:
-        return None
-    return parse_float(("-" if match["minus"] else "") + match["number"].replace(",", ""))

@@ -1,6 +1,7 @@
 """Invented pictures of tables and charts, and reports that they are pasted into."""
 
 import io
+import re
 
 import pypdfium2
 from PIL import Image
@@ -9,6 +10,8 @@ from reportlab.lib.colors import HexColor
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 from reportlab.platypus import Table
+
+from agendaparse.document import Box, Run, Style
 
 DPI = 110  # about that of a screenshot
 GRID = ("GRID", (0, 0), (-1, -1), 0.5, "black")
@@ -74,3 +77,17 @@ def side_by_side(first, second, *, is_stacked=False):
     both.paste(first)
     both.paste(second, corner)
     return both
+
+
+def runs_of(sketch):
+    """The runs that OCR would give for some typed lines, in which two spaces part cells."""
+    return [
+        Run(
+            word[0],
+            Box(5 * word.start(), 14 * row, 5 * word.end(), 14 * row + 10),
+            14 * row + 8,
+            Style("", 10, False, False, 0),
+        )
+        for row, line in enumerate(sketch.splitlines())
+        for word in re.finditer(r"\S+(?: \S+)*", line)
+    ]

@@ -4,8 +4,9 @@ import io
 import struct
 import sys
 
+import pikepdf
 import pytest
-from PIL import Image
+from PIL import Image, ImageOps
 from reportlab.lib.utils import ImageReader
 
 from agendaparse.document import Page
@@ -13,7 +14,7 @@ from agendaparse.readers import read
 from agendaparse.readers.pdf.page_counter import PageCounter
 from agendaparse.readers.pictures import availability
 from agendaparse.runtime.ocr_monitor import OcrMonitor, monitoring_ocr
-from tests.readers.pictures.build import GRID, RENTS, prose, report, table
+from tests.readers.pictures.build import GRID, RENTS, prose, report, runs_of, table
 from tests.readers.word.build import R, docx, p
 
 PAGE_OF_RENTS = [RENTS[0], *RENTS[1:] * 16]
@@ -176,13 +177,63 @@ def test_progress_does_not_wait_for_a_picture_under_text():
     assert counted == [1]
 
 
-SMALL = [["Year", "£m"], ["2030/31", "12.4"]]
+def reading(monkeypatch, sketch, confidence=99.0):
+    """Make the engine read these lines in any picture."""
+    page = Page(1, 230, 80, runs_of(sketch), confidence=confidence)
+    monkeypatch.setattr("agendaparse.readers.pictures.runner.read_picture", lambda *_: (page, []))
 
 
-def test_a_doubtful_table_is_reported_and_not_read():
-    (note,) = read(report(table(SMALL, widths=(46, 28)))).notes
-    assert (note.code, round(note.box.bottom)) == ("picture-not-read", 442)
-    assert "few columns" in note.message
+def taken_for(monkeypatch, content):
+    monkeypatch.setattr("agendaparse.readers.pdf.text_pictures.content_of", lambda _: content)
+
+
+def outcome(data):
+    """The codes of the notes, and whether any word of a picture was added."""
+    document = read(data)
+    return [note.code for note in document.notes], any(run.from_picture for run in document.pages[0].runs)
+
+
+FIGURES = "Pier      120      45\nHall        7     310\nLido       64      12"
+SCALE = "300\n200\n100\n  0\n     Spring    Summer"
+
+
+@pytest.mark.needs("pictures")
+@pytest.mark.parametrize(
+    ("confidence", "expected"),
+    [(79.0, (["picture-not-read"], False)), (None, (["picture-not-read"], False)), (99.0, (["ocr-used"], True))],
+)
+def test_a_picture_that_is_read_with_little_confidence_adds_no_words(engines, monkeypatch, confidence, expected):
+    reading(monkeypatch, FIGURES, confidence)
+    assert outcome(report(table())) == expected
+
+
+@pytest.mark.needs("pictures")
+@pytest.mark.parametrize(
+    ("content", "sketch", "expected"),
+    [
+        ("table", SCALE, (["picture-not-read"], False)),
+        ("doubtful table", SCALE, ([], False)),
+        ("doubtful table", FIGURES, (["ocr-used"], True)),
+    ],
+    ids=["a probable table with a scale", "a doubtful one", "a doubtful one with figures"],
+)
+def test_what_was_read_is_judged_again(engines, monkeypatch, content, sketch, expected):
+    taken_for(monkeypatch, content)
+    reading(monkeypatch, sketch)
+    assert outcome(report(table())) == expected
+
+
+def test_without_ocr_a_doubtful_table_needs_no_review(monkeypatch):
+    taken_for(monkeypatch, "doubtful table")
+    assert codes(report(table()), ocr=False) == []
+
+
+@pytest.mark.needs("pictures")
+@pytest.mark.parametrize(("bottom", "called"), [(790, []), (720, ["models"])], ids=["above the body", "at its top"])
+def test_in_the_header_of_a_page_a_doubtful_table_is_a_logo(engines, monkeypatch, bottom, called):
+    taken_for(monkeypatch, "doubtful table")
+    read(report(table(), bottom, size=(100, 30)))
+    assert engines == called
 
 
 def test_a_picture_that_was_read_with_its_page_is_not_reported(monkeypatch):
@@ -191,20 +242,63 @@ def test_a_picture_that_was_read_with_its_page_is_not_reported(monkeypatch):
         return []
 
     monkeypatch.setattr("agendaparse.readers.pdf._read_scans", read_scans)
-    assert codes(report(table(SMALL, widths=(46, 28)))) == []
-
-
-@pytest.mark.parametrize(("bottom", "reported"), [(770, 0), (730, 1)], ids=["above the body", "at its top"])
-def test_in_the_header_of_a_page_a_doubtful_table_is_a_logo(bottom, reported):
-    assert len(codes(report(table(SMALL, widths=(46, 28)), bottom))) == reported
+    assert codes(report(table())) == []
 
 
 @pytest.mark.needs("pictures")
-def test_a_doubtful_table_does_not_keep_a_scan_from_tesseract(engines):
-    scan = Image.new("RGB", (672, 978), "white")
-    scan.paste(table(SMALL, widths=(46, 28)), (200, 200))
-    assert codes(report(scan, **WITH_MARGINS)) == []
+def test_a_doubtful_table_does_not_keep_a_scan_from_tesseract(engines, monkeypatch):
+    taken_for(monkeypatch, "doubtful table")
+    assert codes(report(table(), **WITH_MARGINS)) == []
     assert engines == ["Tesseract on scan"]
+
+
+def with_image_changed(data, change):
+    with pikepdf.open(io.BytesIO(data)) as pdf:
+        for image in pdf.pages[0].Resources.XObject.values():
+            change(image)
+        pdf.save(saved := io.BytesIO())
+    return saved.getvalue()
+
+
+def undecodable(image):
+    image.write(b"not a JPEG", filter=pikepdf.Name.DCTDecode)
+
+
+def enormous(image):
+    image.Width = image.Height = 5_100
+
+
+@pytest.mark.parametrize(
+    ("change", "bottom", "reported"), [(undecodable, 400, 1), (enormous, 400, 1), (undecodable, 780, 0)]
+)
+def test_a_picture_that_cannot_be_decoded_is_reported_unless_it_is_a_letterhead(change, bottom, reported):
+    notes = read(with_image_changed(report(table(), bottom), change)).notes
+    assert [note.message.endswith("it cannot be decoded.") for note in notes] == [True] * reported
+
+
+def test_a_blank_picture_is_not_reported():
+    assert codes(report(Image.new("RGB", (300, 100), "white"))) == []
+
+
+def test_a_picture_that_is_too_large_to_judge_is_reported(monkeypatch):
+    monkeypatch.setattr("agendaparse.readers.pdf.text_pictures.MAX_PIXELS", 10_000)
+    (note,) = read(report(table())).notes
+    assert note.message.endswith("it is too large.")
+
+
+@pytest.mark.parametrize(("bottom", "boxes"), [(400, [(195, 384, 399, 442)]), (20, [])], ids=["to its table", "away"])
+def test_a_cropped_picture_has_the_box_that_shows(bottom, boxes):
+    screen = ImageOps.expand(table(), (0, 230), "white")
+
+    def cropped(canvas):
+        path = canvas.beginPath()
+        path.rect(195, bottom, 204, 58)
+        canvas.clipPath(path, stroke=0)
+        canvas.drawImage(ImageReader(screen), 195, 250, 204, 358)
+
+    document = read(report(Image.new("RGB", (1, 1)), 10, on_it=cropped), ocr=False)
+    assert [image.box for image in document.pages[0].images[1:]] == boxes
+    assert [note.box for note in document.notes] == boxes
 
 
 def test_a_table_that_is_typed_on_a_picture_is_not_reported():
@@ -278,7 +372,7 @@ def metafile(texts):
     [
         ("table.png", lambda: png(table()), 204, True),
         ("words.png", lambda: png(prose()), 300, False),
-        ("damaged.png", lambda: png(table())[:200], 204, False),
+        ("damaged.png", lambda: png(table())[:200], 204, True),
         ("sheet.emf", bytes, 400, True),
         ("crest.emf", bytes, 120, False),
         ("bands.emf", lambda: metafile(texts=4), 120, True),
@@ -292,7 +386,13 @@ def test_a_word_file_reports_its_pictures_of_tables(name, content, width, is_rep
 
 
 @pytest.mark.parametrize("is_first", [False, True])
-def test_in_a_word_file_a_doubtful_table_above_all_text_is_a_logo(is_first):
-    parts = [p("The rents are below."), drawing("small.png", 78, 40)]
-    file = docx("".join(parts[::-1] if is_first else parts), files={"small.png": png(table(SMALL, widths=(46, 28)))})
+def test_in_a_word_file_a_damaged_picture_above_all_text_is_a_logo(is_first):
+    parts = [p("The rents are below."), drawing("damaged.png", 204, 58)]
+    file = docx("".join(parts[::-1] if is_first else parts), files={"damaged.png": png(table())[:200]})
     assert codes(file) == ([] if is_first else ["picture-not-read"])
+
+
+def test_in_a_word_file_a_picture_that_is_too_large_is_reported(monkeypatch):
+    monkeypatch.setattr("agendaparse.readers.word.pictures.MAX_SOURCE_PIXELS", 1000)
+    file = docx(p("The rents are below.") + drawing("words.png", 300, 64), files={"words.png": png(prose())})
+    assert codes(file) == ["picture-not-read"]

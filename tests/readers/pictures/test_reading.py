@@ -7,7 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.readers.pictures.availability import models_folder
 from agendaparse.runtime.deadline import current_deadline
-from tests.readers.pictures.build import GRID, ON_THE_RIGHT, RAG, RENTS, WHITE_ON_NAVY, disc, report, table
+from tests.readers.pictures.build import GRID, ON_THE_RIGHT, RAG, RENTS, WHITE_ON_NAVY, disc, drawn, report, table
 
 pytestmark = pytest.mark.needs("pictures")
 
@@ -63,6 +63,29 @@ def test_a_rag_table_keeps_its_statuses(has_discs):
     (found,) = pack.rag_tables
     assert [(row.title, row.status) for row in found.rows] == list(zip(actions, ["red", "amber", "green"], strict=True))
     assert (found.from_picture, doubts(pack)) == (True, [])
+
+
+def test_a_bold_header_in_a_tight_row_keeps_its_years():
+    rows = [["Berth", "2029-30", "2030-31"], ["Inner quay", "41.2p", "44p"], ["Outer quay", "52.6p", "55p"]]
+
+    def draw(canvas):
+        canvas.setLineWidth(0.7)
+        canvas.grid([4, 84, 158, 232], [4, 29, 54, 65])
+        for row, (texts, y) in enumerate(zip(rows, (56, 39, 14), strict=True)):
+            canvas.setFillColor("black" if row else "#c00000")
+            canvas.setFont(*(("Helvetica", 9) if row else ("Helvetica-Bold", 10)))
+            for x, text in zip((8, 88, 162), texts, strict=True):
+                canvas.drawString(x, y, text)
+
+    assert cells(agendaparse.parse(report(drawn(236, 71, draw)))) == rows
+
+
+def test_a_line_that_gives_no_segment_is_reported(monkeypatch):
+    from agendaparse.readers.pictures import reading
+
+    find_segments = reading.find_segments
+    monkeypatch.setattr(reading, "find_segments", lambda *arguments: find_segments(*arguments)[:-1])
+    assert len(doubts(agendaparse.parse(report(table(RENTS, GRID))))) == 1
 
 
 def test_a_cell_with_ink_and_no_text_is_reported_with_its_place(monkeypatch):

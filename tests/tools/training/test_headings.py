@@ -9,7 +9,8 @@ import pytest
 
 from agendaparse.extractors.minutes.headings.choice import score
 from agendaparse.extractors.minutes.headings.features import context_features
-from agendaparse.extractors.minutes.headings.weights import Trees, weights
+from agendaparse.extractors.minutes.headings.weights import weights
+from agendaparse.utils.trees import Trees
 from tests.extractors.minutes.build import paper_of
 from tests.support.markers import NEEDS_DEV
 

@@ -28,7 +28,7 @@ from agendaparse.readers.pdf.page_counter import PageCounter
 from agendaparse.readers.pdf.pages import open_file, read_pages
 from agendaparse.readers.pdf.rendering import count_pages
 from agendaparse.readers.pdf.tagtree import read_tags
-from agendaparse.readers.pdf.text_pictures import TextPicture, find_text_pictures
+from agendaparse.readers.pdf.text_pictures import TextPicture, find_text_pictures, not_read
 from agendaparse.readers.pictures.availability import can_read_pictures
 from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing, opencv_fault
 from agendaparse.readers.scan.selection import (
@@ -101,7 +101,9 @@ def read_pdf(
         tags = _read_tags(structure, None if pages is None else set(numbers), notes)
         attach_alt_texts(read, tags)
         pictures = [picture for picture in pictures if picture.page.confidence is None]  # or it was read with its page
-        notes += [picture.not_read(picture.why_unreadable) for picture in pictures if picture.why_unreadable]
+        for picture in pictures:
+            if reason := picture.why_unreadable:
+                notes += not_read([picture], reason)
         pictures = [picture for picture in pictures if not picture.why_unreadable]
         notes += _read_text_pictures(document, read, pictures, counter, ocr=bool(ocr))
         with pdfium_lock():
@@ -122,7 +124,7 @@ def read_pdf(
         )
     invisible = (run.text for page in read for run in page.unseen_runs)
     remove_from_titles(result, invisible, (run.text for page in read for run in page.shown_runs))
-    if len(read) >= LONG_DOCUMENT_PAGES:
+    if len(read) >= LONG_DOCUMENT_PAGES or (pictures and ocr):
         release_freed_memory()
     counter.count_all(read)
     return result
@@ -184,12 +186,11 @@ def _read_text_pictures(
 ) -> list[Notice]:
     """Run OCR on tables and text that are pasted as pictures, or report them."""
     if not pictures or not ocr:
-        return [picture.not_read("OCR is off") for picture in pictures]
+        return not_read(pictures, "OCR is off")
     if not can_read_pictures():
-        reason = f"it needs the extra `pictures` ({install_command('pictures')})"
-        return [picture.not_read(reason) for picture in pictures]
+        return not_read(pictures, f"it needs the extra `pictures` ({install_command('pictures')})")
     if fault := opencv_fault():
-        return [picture.not_read(fault) for picture in pictures]
+        return not_read(pictures, fault)
     from agendaparse.readers.pictures.runner import read_pictures  # slow to import: it loads OpenCV
 
     counter.count_all(pages, but={picture.page.number for picture in pictures})

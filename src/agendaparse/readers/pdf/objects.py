@@ -93,6 +93,17 @@ class ObjectReader:
         red, green, blue, alpha = self._colour
         return red << 16 | green << 8 | blue if alpha else None
 
+    def shown_part(self, drawn: Pointer, box: Box, container: Matrix) -> Box | None:
+        """The part of an object's box that the rectangles of its clipping path leave; None if they leave nothing."""
+        clip = bindings.pointer(bindings.clip_of(drawn))
+        for path in range(bindings.count_clip_paths(clip)):
+            count = bindings.count_clip_segments(clip, path)
+            if MIN_CORNERS <= count <= MAX_CORNERS:
+                corners = [self._corner(clip, path, index) for index in range(count)]
+                x0, top, x1, bottom = Box.around(box_of(container, corner + corner) for corner in corners)
+                box = Box(max(x0, box.x0), max(top, box.top), min(x1, box.x1), min(bottom, box.bottom))
+        return box if box.width >= 0 and box.height >= 0 else None
+
     def is_clipped_away(self, drawn: Pointer, box: Box, container: Matrix, page: Page) -> bool:
         """Whether a box of an object is off the page or entirely outside its clipping path."""
         if _is_outside(box, (0.0, 0.0, page.width, page.height)):

@@ -221,11 +221,14 @@ class PageScanner:
             page.shadings.append(Shape("area", self._objects.bounds(drawn, container), mcid=mcid))
             page.paints.append(Paint("picture", page.shadings[-1].box, handle=handle))
         elif kind == c.FPDF_PAGEOBJ_IMAGE:
-            image = Image(self._objects.bounds(drawn, container), mcid=mcid)
-            if is_icon_sized(image.box):
-                image.colour, image.outline = colour_and_outline(self._document, page.handle, handle, image.box)
-            page.result.images.append(image)
-            page.paints.append(Paint("picture", image.box, handle=handle))
+            whole = self._objects.bounds(drawn, container)
+            page.paints.append(Paint("picture", whole, handle=handle))
+            if is_icon_sized(whole):
+                image = Image(whole, mcid=mcid)
+                image.colour, image.outline = colour_and_outline(self._document, page.handle, handle, whole)
+                page.result.images.append(image)
+            elif shown := self._objects.shown_part(drawn, whole, container):
+                page.result.images.append(Image(shown, mcid=mcid))
 
 
 def _without_invisible(page: OpenPage, forms: c.FPDF_FORMHANDLE | None) -> list[DrawnText]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 import numpy as np
 
-from agendaparse.document import Notice, Page, Shape
+from agendaparse.document import Box, Notice, Page, Shape
 from agendaparse.readers.pictures.drawing import WHITE, background_of, contrast_of_marks, fills_of, rules_of
 from agendaparse.readers.pictures.ppocr import Models
 from agendaparse.readers.pictures.segments import MID_LEVEL, cut_out, darkness_of, find_segments
@@ -43,8 +43,10 @@ def read_picture(number: int, pixels: Pixels, dpi: int, models: Models) -> tuple
 
     plain = np.full_like(marks, 255)  # the text alone, dark on white
     words: list[Word] = []
-    unread: list[Rect] = []
-    for line, segment in enumerate(find_segments(pixels, marks, lines, rules)):
+    segments = find_segments(pixels, marks, lines, rules)
+    boxes = [Box(*segment) for segment in segments]
+    unread = [line for line in lines if line.width > line.height and not any(map(Box(*line).overlap, boxes))]
+    for line, segment in enumerate(segments):
         area = slice(segment.top, segment.bottom), slice(segment.x0, segment.x1)
         part = cut_out(segment, pixels, rules)
         darkness = darkness_of(part)

@@ -10,8 +10,9 @@ import pypdfium2
 
 from agendaparse.document import Box, Notice, Page
 from agendaparse.readers.pdf.rendering import render_page, scale_within
-from agendaparse.readers.pdf.text_pictures import TextPicture
+from agendaparse.readers.pdf.text_pictures import TextPicture, not_read
 from agendaparse.readers.pictures.availability import models_folder, uses_tesseract
+from agendaparse.readers.pictures.grids import objection_to
 from agendaparse.readers.pictures.ppocr import load_models
 from agendaparse.readers.pictures.reading import read_picture
 from agendaparse.readers.scan.engine import EngineError, Pixels
@@ -66,7 +67,7 @@ def read_pictures(
 
     if unread := read_in_parallel(pictures, "picture", start, finish):
         notices.append(out_of_time("picture", [picture.page.number for picture in unread]))
-        notices.extend(picture.not_read("time ran out") for picture in unread)
+        notices += not_read(unread, "time ran out")
     return notices
 
 
@@ -85,14 +86,17 @@ def _finish(picture: TextPicture, future: Future[Reading]) -> Iterator[Notice]:
     except Exception as error:  # as for a page: a failure costs the picture, not the document
         reraise_interruption(error)
         logger.exception("OCR failed on a picture on PDF page %d", page.number)
-        yield picture.not_read(f"OCR failed ({error})")
+        yield from not_read([picture], f"OCR failed ({error})")
         return
     if read.ocr_rotation or read.confidence is None or read.confidence < MIN_CONFIDENCE:
-        yield picture.not_read("OCR could not make out its words")
+        yield from not_read([picture], "OCR could not make out its words")
+        return
+    if objection := objection_to(read.runs, content):
+        yield from not_read([picture], objection)
         return
     left, top = box.x0 - BORDER_PT, box.top - BORDER_PT
     _paste(read, page, left, top)
-    if content == "table":
+    if content != "text":
         page.pictured_tables.append(box)
     message = f"A picture on PDF page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
     yield from with_warning(Notice("ocr-used", message, page.number, box), read.confidence)

@@ -18,6 +18,8 @@ from agendaparse.utils.grouping import group_consecutive, join_consecutive
 
 MIN_TEXT_CONTRAST = 60  # of 255
 MID_LEVEL = 127  # a pixel with more darkness is ink
+SHADE_LEVELS = 32  # that count as one colour
+MAX_UNFILLED = 0.15  # the share of a row of pixels; one through bold letters has more paper
 
 # The other lengths are in heights of a line, which is about 1.3 font sizes.
 MAX_NARROW_LINE = 1.7  # a higher one that is narrower than high is a column of digits
@@ -56,14 +58,21 @@ def darkness_of(part: Pixels) -> Pixels:
     """The text in a part of a picture as levels up to 255 on a background of 0, whatever their colours."""
     contrast = _contrast(part)
     for rows in (contrast, contrast[::-1]):
-        for row in takewhile(lambda row: np.median(row) >= MIN_TEXT_CONTRAST / 2, rows):
+        for row in takewhile(lambda row: np.quantile(row, MAX_UNFILLED) >= MIN_TEXT_CONTRAST / 2, rows):
             row[:] = 0  # the fill of the row above or below
     strongest = max(float(np.percentile(contrast, 99.5)), 2 * MIN_TEXT_CONTRAST)
     return np.asarray(np.minimum(contrast * 255 / strongest, 255), np.uint8)
 
 
 def _contrast(part: Pixels) -> NDArray[np.float64]:
-    return np.asarray(abs(part - np.median(part, axis=(0, 1))).max(axis=2), np.float64)
+    return np.asarray(abs(part - _background(part)).max(axis=2), np.float64)
+
+
+def _background(part: Pixels) -> NDArray[np.float64]:
+    """The commonest colour. In a tight row of bold type, the median is between that of the paper and the ink."""
+    colours = part.reshape(-1, 3)
+    shades = colours.sum(axis=1, dtype=np.intp) // (3 * SHADE_LEVELS)
+    return np.asarray(np.median(colours[shades == np.bincount(shades).argmax()], axis=0), np.float64)
 
 
 def cut_out(segment: Rect, pixels: Pixels, rules: Rules) -> Pixels:
@@ -71,7 +80,7 @@ def cut_out(segment: Rect, pixels: Pixels, rules: Rules) -> Pixels:
     area = slice(segment.top, segment.bottom), slice(segment.x0, segment.x1)
     part = pixels[area].copy()
     if (on_rule := rules.mask[area] > 0).any():
-        part[on_rule] = np.median(part, axis=(0, 1))
+        part[on_rule] = _background(part if on_rule.all() else part[~on_rule])
     return part
 
 

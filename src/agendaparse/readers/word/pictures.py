@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Notice
-from agendaparse.readers.pictures.appearance import MAX_PIXELS, SCALE, content_of, may_be_table
+from agendaparse.readers.pictures.appearance import MAX_PIXELS, MAX_SOURCE_PIXELS, TABLES, content_of, may_be_table
 from agendaparse.readers.word.icons import points
 from agendaparse.readers.word.markup import DRAWING, R
 from agendaparse.readers.word.package import Package
@@ -21,7 +21,6 @@ from agendaparse.runtime.interruptions import reraise_interruption
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-MAX_SOURCE_PIXELS = 25_000_000  # a larger picture is a photograph
 MIN_METAFILE_WIDTH = 250.0  # points; a narrower one is a logo, unless it has text
 MIN_METAFILE_TEXTS = 4  # the cells of the smallest table
 MAX_METAFILE_RECORDS = 10_000  # that are searched for text
@@ -60,24 +59,24 @@ def _is_above_text(blip: Element) -> bool:
 
 
 def _may_show_table(package: Package, name: str, width: float, height: float, *, is_letterhead: bool) -> bool:
+    """Whether a picture is probably a table, or cannot be judged and is no letterhead."""
     from PIL import Image  # slow to import
 
     if name.lower().endswith(_METAFILES):
         return width >= MIN_METAFILE_WIDTH or _count_texts(package.content(name) or b"") >= MIN_METAFILE_TEXTS
-    scale = min(SCALE, (MAX_PIXELS / (width * height)) ** 0.5)
+    scale = min(1, (MAX_PIXELS / (width * height)) ** 0.5)
     size = max(round(width * scale), 1), max(round(height * scale), 1)
     try:
         with Image.open(io.BytesIO(package.content(name) or b""), formats=_BITMAPS) as picture:
             picture.draft("RGB", size)
             if picture.width * picture.height > MAX_SOURCE_PIXELS:
-                return False
-            printed = picture.convert("RGBA").resize(size, Image.Resampling.BILINEAR)
+                return not is_letterhead
+            printed = picture.convert("RGBA").resize(size, Image.Resampling.HAMMING)
     except (OSError, ValueError, SyntaxError, Image.DecompressionBombError) as error:
         reraise_interruption(error)
-        return False
+        return not is_letterhead
     on_paper = Image.alpha_composite(Image.new("RGBA", size, "white"), printed)
-    content = content_of(on_paper.convert("L"))
-    return not is_letterhead if content == "doubtful table" else content not in (None, "text")
+    return content_of(on_paper.convert("L")) in TABLES
 
 
 def _count_texts(metafile: bytes) -> int:

@@ -1,0 +1,1 @@
+"""Fit the trees that judge what a pasted picture shows. Real pictures are few, so most examples are invented."""
