@@ -252,32 +252,24 @@ def test_a_doubtful_table_does_not_keep_a_scan_from_tesseract(engines, monkeypat
     assert engines == ["Tesseract on scan"]
 
 
-def with_image_changed(data, change):
+def undecodable(data):
     with pikepdf.open(io.BytesIO(data)) as pdf:
         for image in pdf.pages[0].Resources.XObject.values():
-            change(image)
+            image.write(b"not a JPEG", filter=pikepdf.Name.DCTDecode)
         pdf.save(saved := io.BytesIO())
     return saved.getvalue()
 
 
-def undecodable(image):
-    image.write(b"not a JPEG", filter=pikepdf.Name.DCTDecode)
-
-
-def enormous(image):
-    image.Width = image.Height = 5_100
-
-
-@pytest.mark.parametrize(
-    ("change", "bottom", "reported"), [(undecodable, 400, 1), (enormous, 400, 1), (undecodable, 780, 0)]
-)
-def test_a_picture_that_cannot_be_decoded_is_reported_unless_it_is_a_letterhead(change, bottom, reported):
-    notes = read(with_image_changed(report(table(), bottom), change)).notes
+@pytest.mark.parametrize(("bottom", "reported"), [(400, 1), (780, 0)])
+def test_a_picture_that_cannot_be_decoded_is_reported_unless_it_is_a_letterhead(bottom, reported):
+    notes = read(undecodable(report(table(), bottom))).notes
     assert [note.message.endswith("it cannot be decoded.") for note in notes] == [True] * reported
 
 
-def test_a_blank_picture_is_not_reported():
-    assert codes(report(Image.new("RGB", (300, 100), "white"))) == []
+@pytest.mark.parametrize(("limit", "reported"), [(30_000, 0), (29_999, 1)])
+def test_a_blank_picture_is_reported_only_if_it_is_too_large_to_check(monkeypatch, limit, reported):
+    monkeypatch.setattr("agendaparse.readers.pdf.text_pictures.MAX_SOURCE_PIXELS", limit)
+    assert len(codes(report(Image.new("RGB", (300, 100), "white")))) == reported
 
 
 def test_a_picture_that_is_too_large_to_judge_is_reported(monkeypatch):
