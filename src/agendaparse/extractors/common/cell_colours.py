@@ -21,7 +21,8 @@ def cell_colours(table: Table, header_rows: int) -> Colours:
     marks: Colours = {(cell.row, cell.column): mark for cell in marked if (mark := mark_colour(cell))}
     if not marks and {*map(plain_name, {cell.fill for row in rows for cell in row})} <= {None, "grey"}:
         return {}
-    filled = [] if is_palette(rows) else _without_shaded_columns(_without_shaded_rows(rows))
+    is_decorated = is_palette(table.rows[:header_rows], rows)
+    filled = [] if is_decorated else _without_shaded_columns(_without_shaded_rows(rows))
     colours = {(cell.row, cell.column): name for cell in filled if (name := plain_name(cell.fill))} | marks
     coloured_columns = {column for (_, column), name in colours.items() if name != "grey"}
     colours = {position: name for position, name in colours.items() if position[1] in coloured_columns}
