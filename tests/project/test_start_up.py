@@ -49,6 +49,12 @@ def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
     assert not modules & {"openai", "pdfplumber", "numpy", "duckdb"}
 
 
+@pytest.mark.extended
+def test_a_search_for_a_known_word_loads_no_library_of_spellings() -> None:
+    program = "import sys, agendaparse; assert agendaparse.parse_text('The depot is full.').search('depot')"
+    subprocess.run([sys.executable, "-c", f"{program}; assert 'rapidfuzz' not in sys.modules"], check=True)
+
+
 WITHOUT_ARCHIVE_EXTRA = """
 import inspect, sys
 sys.modules["pyarrow"] = None

@@ -64,13 +64,13 @@ class Vocabulary:
 
         If the archive has the word, it may be a misprint too, but only a long one is taken to be.
         """
-        from rapidfuzz import distance, process  # most searches have enough matches
-
         edits = MAX_EDITS
         if self.has_phrase([any_form(word)]):
             edits = 1 if len(word) >= LONG_WORD_CHARS else 0
         if not edits or len(word) < CHARS_PER_EDIT or not word.isalpha():
             return []
+        from rapidfuzz import distance, process  # most searches have no word that may be misspelt
+
         sql = "select word from vocabulary where word >= 'a' and abs(length(word) - ?) <= ?"
         words = [candidate for (candidate,) in self._db.execute(sql, [len(word), edits])]
         found = process.extract(word, words, scorer=distance.OSA.distance, score_cutoff=edits, limit=None)
