@@ -92,10 +92,13 @@ _NOT_BEFORE_SUBJECT = regex.compile(  # "the Chair of | the Committee", "some | 
     r"(?r)\b(?:of|for|to|by|with|from|at|on|some|several|many|other|two|three|both|ward|local|district|county)\s+",
     regex.IX,
 )
+_PER_CENT = r"\d[\d.]*\ ?(?:%|per\ ?cent)"
+_OWN_VOTERS = rf"(?:\w+\ ){{0,2}}(?:members\w*|{CLLRS}|trustees|present|votes?|voting|{BODY_NOUN})\b"
 _SHARE_OF_OTHERS = rf"""
-    (?: \d[\d.,]* (?: \ ?% | \ per\ ?cent )? | (?:\w+\ ){{0,2}} majority ) \   # "60%", "a clear majority"
-    (?: of\ (?:the\ |all\ )? (?:\w+\ )? )?                                   # "of the 212"
-    (?: {CONSULTED} | (?:those|people)\ (?:surveyed|consulted|asked|responding|who\ responded) )\b"""
+      {_PER_CENT} \ of\ (?!{_OWN_VOTERS})                                     # "60% of tenants"
+    | (?: {_PER_CENT} | \d[\d,]* | (?:\w+\ ){{0,2}} majority ) \              # "112", "a clear majority"
+      (?: of\ (?:the\ |all\ )? (?:\w+\ )? )?                                  # "of the 212"
+      (?: {CONSULTED} | (?:those|people)\ (?:surveyed|consulted|asked|responding|who\ responded) )\b"""
 _BY_AGENT = regex.compile(
     rf"""\s*(?:(?:{_ADVERB}|to|for\ \w+|or(?:\ not)?\ \w+)\ )*by\s+
     (?: (?P<collective>{_COLLECTIVE})
