@@ -16,6 +16,10 @@ TABLE = "| Name | {} |\n| --- | --- |\n| Cllr Ann Ash | {} |\n| Cllr Bo Elm | {}
             "Cllr Ann Ash, Leader of the Council\n\nCllr Bo Elm - Cabinet Member for Finance\n\nCllr Cy Oak (Housing)",
             ["Leader of the Council", "Cabinet Member for Finance", None],
         ),
+        (
+            "Cllr Ann Ash - Leader and Portfolio Holder for Parks\n\nCllr Bo Elm (Portfolio Holder for Homes)",
+            ["Leader and Portfolio Holder for Parks", "Portfolio Holder for Homes"],
+        ),
         ("Mayor: Cllr Ann Ash\n\nDeputy Mayor: Cllr Bo Elm\n\nCllr Cy Oak", ["Mayor", "Deputy Mayor", None]),
         ("Mayor: Cllr Ann Ash, Cllr Bo Elm and Cllr Cy Oak", ["Mayor", None, None]),
         (TABLE.format("Position", "Leader", "Lead Member for Parks", ""), ["Leader", "Lead Member for Parks", None]),

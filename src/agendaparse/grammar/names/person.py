@@ -210,8 +210,8 @@ def is_job_title(text: str) -> bool:
         return False
     plain = [word.strip(",.&") for word in words]
     parts = [part for word in plain if not word.isalpha() for part in _JOB_PARTS.split(word)]
-    ends_in_post = " ".join(plain[-2:]).lower() in _TWO_WORD_POSTS
-    if JOB_WORDS.isdisjoint(map(str.lower, plain + parts)) and not (ends_in_post or POSTS.find_added(text)):
+    has_phrase = " ".join(plain[-2:]).lower() in _TWO_WORD_POSTS or "portfolio holder for " in text.lower()
+    if JOB_WORDS.isdisjoint(map(str.lower, plain + parts)) and not (has_phrase or POSTS.find_added(text)):
         return False
     if MEMBERS.is_added(text) or has_digits(_STATUTE.sub("", text)):
         return False
