@@ -12,6 +12,8 @@ ABOUT = "Rents have risen in Quarley, and Quarley has had less grant. "
 BANDS = f"Area | Band D\n{COUNTY} | 1,500\nBrackenshire Police | 250\n\n" * 4
 RESOLUTION = f"{DIRECTOR}Under Section 31A, the parish precepts are added. "
 PARISHES = "".join(f"Ask the clerk of {name} Parish Council about it. " for name in ("Oakby", "Fenby", "Holt"))
+BUDGET = f"{DIRECTOR}The council tax at Band D rises. "
+HOME = f"{ABOUT * 2}Quarley residents agree. "
 LONG = "The work goes on as planned. " * 1000
 
 OWN = {
@@ -31,6 +33,13 @@ OWN = {
     ),
     "name and address": (f"{DIRECTOR}Write to {QUARLEY} at tax@quarley-dc.gov.uk", QUARLEY),
     "place and address": (f"{DIRECTOR}{ABOUT * 2}Write to ann@quarley.gov.uk", "Quarley Council"),
+    "an officer's address": (f"{DIRECTOR}Quarley, Quarley and Quarley: ann.ash@quarley.gov.uk", "Quarley Council"),
+    "an address and another place's residents": (
+        f"{DIRECTOR}{HOME}{COUNTY} does so in Brackenshire: ann@brackenshire.gov.uk",
+        COUNTY,
+    ),
+    "named once with the tax": (f"{BUDGET}The amount that is due to {QUARLEY} is shown below.", QUARLEY),
+    "its residents have dealings with it": (f"{DIRECTOR}{HOME}They have accounts with {QUARLEY}.", QUARLEY),
     "an address before a partner": (f"{DIRECTOR}{QUARLEY} {ABOUT}{COUNTY}: ann@brackenshire.gov.uk", COUNTY),
     "an abbreviated address": (f"{DIRECTOR}{QUARLEY} (QDC), ann@qdc.gov.uk. {ABOUT}", QUARLEY),
     "its own residents in a long paper": (f"{DIRECTOR}{QUARLEY} asked Quarley residents. {ABOUT}{LONG}", QUARLEY),
@@ -74,6 +83,15 @@ UNKNOWN = {
     "a council known by initials": f"{DIRECTOR}BCC wrote to {QUARLEY}, as BCC must. {ABOUT}",
     "a partner in a long paper": f"{DIRECTOR}{QUARLEY} pays a fee. {ABOUT}{LONG}",
     "two partners": f"{DIRECTOR}{f'{QUARLEY} met Harnwell City Council. ' * 3}",
+    "a regulator": f"{DIRECTOR}Ofwell came, Ofwell saw and Ofwell left. Write to enquiries@ofwell.gov.uk",
+    "a budget with a loan": f"{BUDGET}A loan to {QUARLEY} is due in May.",
+    "a budget with a tax base": f"{BUDGET}{QUARLEY} has now sent the tax base.",
+    "a budget with a shared service": f"{BUDGET}The tax is collected with {QUARLEY}.",
+    "a partner by its full name": f"{DIRECTOR}{f'{QUARLEY} would host the team. ' * 3}",
+    "a partner by its place": f"{DIRECTOR}A team is shared with {QUARLEY}. {ABOUT}",
+    "a partner's address": f"{DIRECTOR}{HOME}Faults go to {COUNTY} at roads@brackenshire.gov.uk",
+    "a partner's notice": f"{DIRECTOR}{HOME}It reads: {COUNTY} hereby closes the road.",
+    "a label in a table": f"{BUDGET}The Net Council budget | 9\nGrant to Net Spending | 1",
     "a slogan": f"{DIRECTOR}{'We work for Future Council aims in the future, too. ' * 3}",
     "another kind of council": f"{DIRECTOR}{'The Design Council helps. ' * 3}",
 }
@@ -108,6 +126,12 @@ def test_the_subject_of_a_paper_is_not_its_own_place_unless_it_is_a_budget():
         (f"{ABOUT}It rises across Quarley.", ("Quarley", True)),
         (ABOUT * 2, ("Quarley", False)),
         ("Residents of Quarley agree.", ("Quarley", False)),
+        (f"{DIRECTOR}{HOME}It is in Quarley ward.", ("Quarley", False)),
+        (f"{DIRECTOR * 2}{HOME}The village of Quarley is small.", ("Quarley", False)),
+        (f"{BUDGET}{HOME}It is in Quarley ward.", ("Quarley", True)),
+        (f"{HOME}The Clerk serves Quarley parish.", ("Quarley", True)),
+        ("Residents of Forge Lane object, as Forge Lane is narrow and Forge Lane floods.", None),
+        (f"A depot is shared with {QUARLEY}.", None),
         ("It is so in Quarley and in Harnwell.", None),
         ("It is in Appendix B, in March and in England.", None),
         ("Jobs in Housing depend on the housing stock.", None),

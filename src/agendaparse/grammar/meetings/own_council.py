@@ -6,7 +6,10 @@ turn, and a paper that fits none has no council:
 1. The council that declares something in it: "Elm District Council hereby gives notice".
 2. The council whose e-mail addresses it gives.
 3. The council whose place it keeps naming.
-4. In a paper that sets the council tax, the only council that can collect it.
+4. In a paper that sets the council tax, the only council that it names with the tax and that can collect it.
+
+The first two give no council if the paper speaks of another place as its own, as it may quote a partner's notice or
+address.
 """
 
 from collections import Counter
@@ -28,9 +31,11 @@ from agendaparse.grammar.meetings.places import (
     places_after_in,
     without_label,
 )
+from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import ascii_lower_case, contains_any
 
 MIN_MENTIONS = 3  # of a place that a paper keeps naming
+MIN_MENTIONS_OUTSIDE_NAMES = 2  # a partner is called by the name of its council
 MIN_LEAD = 2  # how many times as often as the next place
 MAX_CHARS_PER_MENTION = 4000  # of a place that is frequent for the length of a paper
 MIN_PARISHES = 3  # in a district's schedule of precepts
@@ -52,6 +57,9 @@ _DECLARES = regex.compile(
 )
 _INITIALS = regex.compile(r"\b[A-Z]{1,2}[BCD]C\b")  # of a borough, city, county or district council
 _MAILBOX = regex.compile(r"@([\w-]++)\.gov\.(?:uk|wales|scot)\b")
+_OFFICERS_MAILBOX = regex.compile(r"@(?<=\w\.[\w-]+@)[\w-]++\.gov\.")  # "ann.ash@", and not "enquiries@"
+_PROSE = regex.compile(r"(?:\m\p{Ll}+\M.*?){3}")
+_ABOUT_TAX = regex.compile(r"(?i)\b(?:tax\b(?! base)|band|precept|budget|amount|billing)")
 _AROUND_PLACE = regex.compile(r"^(?:royal|lb)|-?(?:city|council|[cbdtp]c|[ml]bc)$")  # "royalelm", "elm-dc"
 
 _OF_COLLECTOR = (
@@ -65,6 +73,7 @@ _OF_PRINCIPAL_COUNCIL = (
 )  # fmt: skip
 _OF_LOCAL_COUNCIL = ("clerk", "the parish ", "parish council ", "town council ", "community council ", "the village")
 _OF_DISTRICT = (" ward ", "wards affected", "wards:", "ward(s)", "the district council ", "the borough council ")
+_OF_LOCALITY = ("village of {}", "{} village", "{} ward", "{} estate", "{} parish")
 
 
 class NamedPlace(NamedTuple):
@@ -107,8 +116,11 @@ class _Paper:
         """Apply the rules in the module's docstring."""
         names = [name for name in self._names if self._may_be_of_tier(name)]
         if declaring := {place_in_name(name): name for name in names if self._declares(name)}:
-            return declaring.popitem()[1] if len(declaring) == 1 else None
+            place, name = declaring.popitem()
+            return None if declaring or self._is_elsewhere(place) else name
         if addressed := self._addressed_place:
+            if self._is_elsewhere(addressed):
+                return None
             # Without any sign of its tier, it may be a parish's leaflet with the address of its county councillor.
             return (_name_of(addressed, names) or self._name_from_address(addressed)) if self._tier else None
         names = [name for name in names if not self._is_partner(name)]
@@ -117,22 +129,25 @@ class _Paper:
         return self._council_that_sets_tax(names) if self._sets_tax else self._council_of_main_place(names)
 
     def _council_that_sets_tax(self, names: Sequence[str]) -> str | None:
-        """The council of a paper that sets the tax. One mention is enough if it keeps naming no other place."""
+        """The council of a paper that sets the tax. One mention with the tax will do, unless another place leads."""
         place = self._most_named(self._places_of_councils | self._own_places)
         if place is None:
             return None
-        if self._count_outside_names(place) >= MIN_MENTIONS or self._is_frequent(place):
+        if self._count_outside_names(place) >= MIN_MENTIONS:
             return _name_of(place, names)
+        if not any(self._is_named_with_tax(name) for name in names if place_in_name(name) == place):
+            return None
         others = self._places_after_in - {place}
         has_rival = any(self._count_outside_names(other) >= MIN_MENTIONS for other in others)
-        return None if has_rival else _name_of(place, names)
+        return _name_of(place, names) if self._is_frequent(place) or not has_rival else None
 
     def _council_of_main_place(self, names: Sequence[str]) -> str | None:
         """The council of any other paper. A long one names a partner several times too, and may call itself "ECC"."""
         if self.main_place is None:
             return None
         place, is_own = self.main_place
-        if self._is_subject(place) or not (is_own or self._is_frequent(place)):
+        is_home = self._is_frequent(place) and self._count_outside_names(place) >= MIN_MENTIONS_OUTSIDE_NAMES
+        if self._is_subject(place) or not (is_own or is_home):
             return None
         of_others = [initials for initials in _INITIALS.findall(self._text) if initials[0] != place[0]]
         return _name_of(place, names) if self._count(place) >= MIN_LEAD * len(of_others) else None
@@ -141,9 +156,27 @@ class _Paper:
     def main_place(self) -> NamedPlace | None:
         """The most named of the places of any kind."""
         if place := self._most_named(self._places_of_councils | self._own_places | self._places_after_in):
-            is_own = place in self._own_places and self._count(place) >= MIN_MENTIONS and not self._is_subject(place)
-            return NamedPlace(place, is_own)
+            return NamedPlace(place, self._is_own(place))
         return None
+
+    def _is_own(self, place: str) -> bool:
+        if place not in self._own_places or self._count(place) < MIN_MENTIONS:
+            return False
+        return not self._is_subject(place) and not self._is_locality(place)
+
+    def _is_elsewhere(self, place: str) -> bool:
+        """Whether nothing happens in a place, while it speaks of another as its own."""
+        return not self._is_area(place) and self.main_place is not None and self.main_place.is_own
+
+    def _is_area(self, place: str) -> bool:
+        """Whether it speaks of a place as somewhere that people live or things happen."""
+        return place in self._own_places or place in self._places_after_in
+
+    def _is_locality(self, place: str) -> bool:
+        """Whether a principal council's paper shows that a place is only a part of its area."""
+        if self._sets_tax or not self._is_of_principal_council:
+            return False
+        return contains_any(self._lower, (phrase.format(place.lower()) for phrase in _OF_LOCALITY))
 
     def _is_subject(self, place: str) -> bool:
         """Whether it is about a place, as a report on a village is. A budget is about its own."""
@@ -163,11 +196,12 @@ class _Paper:
 
     @cached_property
     def _places_of_councils(self) -> set[str]:
-        """The places in the names of councils, except those for which the paper collects a precept."""
-        return {place_in_name(name) for name in self._names if not self._is_preceptor(name)}
+        """The places in the names of councils, except those that it collects a precept for or has dealings with."""
+        others = {name for name in self._names if self._is_preceptor(name) or self._is_other_party(name)}
+        return {place_in_name(name) for name in self._names if name not in others}
 
     @cached_property
-    def _places_of_preceptors(self) -> set[str]:
+    def _places_of_others(self) -> set[str]:
         return set(map(place_in_name, self._names)) - self._places_of_councils
 
     @cached_property
@@ -214,11 +248,22 @@ class _Paper:
         in_names = [full_place_in_name(name) for name in self._names if not is_local_council(name)]
         parts = {place for place in places if any(f" {place}" in whole for whole in in_names)}  # "Ash" of "Elm and Ash"
         counts = {place: self._count(place) for place in places - (parts - self._places_of_councils)}
-        counts |= {place: self._count_outside_names(place) for place in places & self._places_of_preceptors}
+        counts |= {place: self._count_outside_names(place) for place in places & self._places_of_others}
         return _clear_leader(counts)
 
     def _declares(self, name: str) -> bool:
         return any(_DECLARES.match(after) for after in self._text.split(name)[1:])
+
+    def _is_named_with_tax(self, name: str) -> bool:
+        """Whether a name is in a heading, a table or a sentence about the tax, and not just in one about a loan."""
+        lines = (line for line in self._text.split("\n") if name in line)
+        around = (sentence for line in lines for _, sentence in sentences(line) if name in sentence)
+        return any(_ABOUT_TAX.search(sentence) or not _PROSE.search(sentence) for sentence in around)
+
+    def _is_other_party(self, name: str) -> bool:
+        """Whether it does something with a council, and does not speak of that council's place as its own."""
+        is_with = contains_any(self._text, (f" with {name}", f" with the {name}"))
+        return is_with and place_in_name(name) not in self._own_places
 
     @cached_property
     def _addressed_place(self) -> str | None:
@@ -237,7 +282,10 @@ class _Paper:
         """The short name of a principal council that prints only its place and its domain."""
         if _name_of(place, self._names) or not self._is_of_principal_council or not may_be_place(place, self._text):
             return None
-        return f"{place} Council" if self._count(place) >= MIN_MENTIONS else None
+        # A regulator also has a name and a domain, but a paper gives only its public address.
+        has_officer = any(place.split()[0].lower() in domain for domain in _OFFICERS_MAILBOX.findall(self._lower))
+        is_named = (has_officer or self._is_area(place)) and self._count(place) >= MIN_MENTIONS
+        return f"{place} Council" if is_named else None
 
     @cached_property
     def _tier(self) -> int:
@@ -277,12 +325,12 @@ class _Paper:
         if not self._sets_tax or not is_county(name):
             return self._sets_tax and is_local_council(name)
         place = place_in_name(name)
-        is_home = place in self._own_places | self._places_after_in and self._count_outside_names(place) >= MIN_MENTIONS
+        is_home = self._is_area(place) and self._count_outside_names(place) >= MIN_MENTIONS
         return self._phrases_of_collector > 0 or self._lists_preceptors or not is_home
 
     def _is_partner(self, name: str) -> bool:
-        """Whether a council is of another tier: a county has no wards, and a district is not "the County Council"."""
-        if is_local_council(name) or self._is_preceptor(name):
+        """Whether a council is not its own. A county has no wards, and a district is not "the County Council"."""
+        if is_local_council(name) or self._is_preceptor(name) or self._is_other_party(name):
             return True
         if is_county(name):
             return contains_any(self._lower, _OF_DISTRICT)
