@@ -49,6 +49,7 @@ WITH_AGENDA = {"a.md": agenda(HARNWELL, "Pier Repairs"), "q.md": report("Rents",
 PLAIN = report("Pier Repairs")
 APPENDIX = "# Appendix A: Council Tax Resolution\n\nThe amounts are as calculated.\n"
 LISTING = {"h.md": report("Budget", "\n\n## Appendices\n\nAppendix A - Council Tax Resolution", HARNWELL)}
+NOTICE = "# Public Notice\n\n{} hereby gives notice of an election.\n"
 SITE = {f"{day}.md": report("Budget", council=HARNWELL, date=f"{day} February 2031") for day in range(17, 27)}
 
 CASES = {
@@ -81,6 +82,13 @@ CASES = {
     "an appendix among two councils' papers": (MIXED | LISTING, APPENDIX, None),
     "an agenda among two councils' papers": (MIXED, agenda("", "Lamps"), None),
     "minutes among two councils' papers": (WITH_AGENDA, minutes(council="", body="Council", date=EVENING), None),
+    "it only deals with that council": (MIXED, report("Plans", f"A depot is shared with {HARNWELL}."), None),
+    "an agenda beside a principal council's notice": ({"n.md": NOTICE.format(QUARLEY)}, agenda("", "Lamps"), None),
+    "an agenda beside a parish's notice": (
+        {"n.md": NOTICE.format("Oakby Parish Council")},
+        agenda("", "Lamps"),
+        "Oakby Parish Council",
+    ),
     "its text has the short name": (
         MIXED,
         report("Plans", f"Quarley Council agrees. {speaking_of('Quarley')}"),

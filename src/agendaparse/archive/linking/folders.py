@@ -3,9 +3,11 @@
 import datetime as dt
 from collections import ChainMap, defaultdict
 from collections.abc import Iterable, Mapping, MutableMapping, Sequence
+from itertools import filterfalse
 
 from agendaparse.archive.linking.council_evidence import CouncilEvidence
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
+from agendaparse.grammar.meetings.names import is_local_council
 from agendaparse.matching.names import is_meeting_of_electors, place_of, place_of_electors
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
@@ -138,10 +140,17 @@ def _are_one_meeting(named: Sequence[NamedMeeting]) -> bool:
 
 
 def _stated_council(files: Sequence[StoredFile]) -> str | None:
-    """The only council that some files name. One that is only inferred from the text of an appendix does not count."""
+    """The only council that some files name. One that is only inferred from an enclosure does not count."""
     printed = [file for file in files if file.is_attributed]
     printed = [file for file in printed if file.named] or printed  # a report may be a neighbour's
-    return _only([file.own_council for file in printed] or (file.own_council for file in files if not file.is_appendix))
+    return _only(file.own_council for file in printed or filterfalse(_may_be_enclosure, files))
+
+
+def _may_be_enclosure(file: StoredFile) -> bool:
+    """Whether a file may be another body's. A parish publishes the notices of its district and its county."""
+    is_for_no_meeting = not (file.named or file.written_for.committee)
+    is_from_text = file.council_from == "text" and not is_local_council(file.own_council or "")
+    return file.is_appendix or (is_for_no_meeting and is_from_text)
 
 
 def _councils_by_place(files: Iterable[StoredFile]) -> _ByPlace:
