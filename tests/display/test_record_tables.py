@@ -81,7 +81,10 @@ RECORDS = {
     "texts": (m.WorkPlanEntry(items=["Audit", "Fees"]), ["WorkPlanEntry", "items | Audit", "Fees"]),
     "numbers and a table": (
         m.SectionBlock(kind="table", table={"rows": [["Roof"], ["Hall"]]}, row_pages=[3, 4]),
-        ["SectionBlock", "kind | table", "row_pages | [3, 4]", "exempt | no", "", "Table", "Roof", "Hall"],
+        [
+            *("SectionBlock", "kind | table", "is_chart_label | no", "row_pages | [3, 4]", "exempt | no"),
+            *("", "Table", "Roof", "Hall"),
+        ],
     ),
 }
 
