@@ -131,6 +131,12 @@ def test_every_mark_counts_and_no_subject_does(place):
         ("Cabinet | Part II Report | Page 3", True),
         ("Local Plan Part 2 Report", False),
         ("Not a confidential paper", False),
+        ("No longer confidential", False),
+        ("Not deemed confidential", False),
+        ("Neither exempt nor confidential", False),
+        ("Formerly confidential", False),
+        ("Free and confidential advice", False),
+        ("All responses are confidential", False),
         ("Elmbury Confidential: No", False),
         ("Elmbury Confidential Reporting Policy", False),
         ("Call the town hall on any weekday for free and confidential advice", False),
@@ -162,11 +168,20 @@ def test_a_short_footer(footer, is_private):
         ("Restricted - to be read by councillors only.", True),
         ("Exempt (in part) as disclosure would harm a firm.", True),
         ("Private - pay review", True),
+        ("Restricted - must be returned to the clerk.", True),
+        ("Exempt: contains terms that are still in dispute.", True),
+        ("Exempt - details that would identify a tenant.", True),
+        ("Exempt (commercially sensitive) summary of the bids received.", True),
+        ("Exempt under the public interest test, as the talks are not over.", True),
     ],
 )
 def test_the_first_word_of_a_sentence_is_no_mark(line, is_private):
     for above in ([*OPENING[:4], block(line, 2), *OPENING[4:]], [block(line), *OPENING], [*OPENING, heading(line, 2)]):
         assert (SECRET not in words_shown(report(*above))) is is_private
+
+
+def test_a_title_with_a_relative_clause_is_no_sentence():
+    assert has_mark("Confidential briefing that is for the Cabinet")
 
 
 def mail(subject, note="Please read this before Tuesday."):

@@ -11,19 +11,25 @@ _WORD = rf"(?-i:(?=\p{{L}}\p{{Ll}})) (?:{NOT_PUBLIC}|sensitive)"  # in capitals,
 _OTHER_NOUN = rf"""
     (?! (?:as|because|by|under|due|for|from|to|until|in|information|{PAPER_NOUN}|{BUSINESS_NOUN}) \b ) (?-i:\p{{Ll}})
 """
-_ABOUT_PAPER = rf"""  # what follows a true mark: "Restricted - for councillors only."
-    .* \b (?: {PAPER_NOUN} | {BUSINESS_NOUN} | information | this | para(?:graph)?s? | virtue | confiden\w+ | sensitive
-            | (?:councillors|members) \s only | circulat\w+ | distribut\w+ | cop(?:y|ied) | shared? | forward\w*
-            | publish\w* | publication | disclos\w+ | exclu\w+ ) \b
+_REASON = r"""  # why a paper is private, or how to handle it
+    \b (?: para(?:graph)?s? | schedule | category | virtue | public\sinterest | confiden\w+ | sensitive | commercial\w*
+         | legal\w* | privileg\w+ | personal | details | (?:councillors|members) \s only | circulat\w+ | distribut\w+
+         | cop(?:y|ied) | shared? | forward\w* | publish\w* | publication | disclos\w+ | exclu\w+ | press | draft ) \b
 """
-_CITES_RULE = rf".{{0,80}} (?: \d | \b (?:para|schedule|act\b|rule|regulation|standing\sorder|{PAPER_NOUN}) )"
+_ABOUT_PAPER = rf".* (?: {_REASON} | \b (?:{PAPER_NOUN}|{BUSINESS_NOUN}|information|this) \b )"
+_CITES_RULE = rf".{{0,80}} (?: \d | {_REASON} | \b (?:act\b|rule|regulation|standing\sorder|{PAPER_NOUN}) )"
+# After a colon or a dash, most words explain a true mark: "Restricted - must be returned to the clerk."
+_DEFINITION = r"""
+    (?-i:(?=\p{Ll})) (?: (?:(?:an?|the)\s(?:\w+\s)?)? \w+ \s (?:(?:on|in|for|to)\s)? )? (?:that|which|who|where) \b
+"""
 _FIRST_WORD = regex.compile(
     rf"""
-    \W* (?: {_WORD} \s? \( (?!para|schedule) [^()]{{1,80}} \) ,? \s {_OTHER_NOUN}  # Private (or market) homes are
-          | {_WORD} (?!{_ABOUT_PAPER}) \s {_OTHER_NOUN} .{{0,40}} \b (?:is|are) \b  # Confidential advice is free
+    \W* (?: {_WORD} \s? \( (?![^()]*{_REASON}) [^()]{{1,80}} \) ,? \s {_OTHER_NOUN}  # Private (or market) homes are
+          | {_WORD} (?!{_ABOUT_PAPER}) \s {_OTHER_NOUN}
+            .{{0,40}} \b (?<!(?:that|which)\s) (?:is|are) \b                        # Confidential advice is free
           | (?!confidential) {_WORD}
-            (?: (?!{_ABOUT_PAPER}) (?: : | \s?[–—] | \s- ) \s? (?-i:\p{{Ll}})       # Exempt: homes that are empty
-              | \s under (?!{_CITES_RULE}) (?:\s\S+){{7}} ) )                       # Exempt under the new scheme are
+            (?: (?!{_ABOUT_PAPER}) (?: : | \s?[–—] | \s- ) \s? {_DEFINITION}        # Exempt: homes that are empty
+              | \s under (?!{_CITES_RULE}) (?:\s\S+){{7}} ) )                        # Exempt under the new scheme are
     """,
     regex.IX,
 )

@@ -112,11 +112,14 @@ _ABOUT_PRIVACY = regex.compile(
 )
 _IN_STAMP = regex.compile(
     r"""
-    (?<! \b (?:no|not|non|nothing|if|any) [\s-]                                       # "Not a confidential paper"
-         (?: (?:an?|any|be|is|as|or|exempt|private|contain|include|classed|considered|marked) \s ){0,3} )
+    (?<! \b (?: no[nrt]? | nothing | if | any | formerly | previously ) [\s-]  # "Not a confidential paper"
+         (?: (?: an? | any | be | is | as | or | longer | exempt | private | contain | include | \w+ed ) \s ){0,3} )
     \b (?:confidential|[cg]yfrinachol) \b
     """,
     regex.IX,
+)
+_OF_SERVICE = regex.compile(  # the footer of a leaflet or a survey
+    r"\b (?: free ,? \s (?:and\s)? confidential | (?:calls|responses|answers) \s (?:are|will) ) \b", regex.IX
 )
 _PRIVATE_PACK = regex.compile(rf"\({NOT_PUBLIC}\b", regex.IX)
 _COVERING_NOTE = regex.compile(  # not "Any attached files are confidential", which is at the foot of many e-mails
@@ -142,7 +145,7 @@ def has_mark(text: str) -> bool:
 
 def is_confidential_stamp(text: str) -> bool:
     """Whether "confidential" is one of the few words of a stamp or a footer, and is neither denied nor its subject."""
-    if not has_privacy_word(text) or is_answered_no(text):
+    if not has_privacy_word(text) or is_answered_no(text) or _OF_SERVICE.search(text):
         return False
     words = filter(letters_of, _AROUND_MARK.sub(" ", text).split())
     return len(list(words)) <= MAX_STAMP_WORDS and _IN_STAMP.search(_KNOWN_SUBJECT.sub("subject", text)) is not None
