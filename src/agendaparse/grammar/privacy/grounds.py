@@ -32,16 +32,17 @@ _OF_DEED = rf"""
 """
 _OF_OTHER_LAW = rf"""
     {_TITLE} \s+ (?:of|to) \s+
-    (?! (?:the\s+)? (?: local\s+government (?! \W+ (?!act|scotland|access|northern|ni\b) \p{{L}} )
+    (?! (?:the\s+)? (?: local\s+government (?! \W+ (?!act|scot|access|northern|n\.?i\b) \p{{L}} )
                       | act | said | above | 197\d | 2014 ) \b )
 """
 # Schedule 12A is often miscited, so only the name of a clearly different Act rules it out.
 _OF_NAMED_ACT = r"""
-    \s+ (?:of|to) \s+ the \s+ (?: (?!(?:the|local|public|access|gov\w*|lg|said|above|freedom)\b) [\w&()]+ \s ){1,6}
-    (?-i:Act) \b (?!,?\s1972)
+    \s+ (?:of|to) \s+ the \s+ (?-i:(?=\p{Lu}\p{Ll}))
+    (?: (?!(?:the|local|public|access|gov\w*|said|above|freedom)\b) [\w&()]+ \s ){1,6} (?-i:Act) \b (?!,?\s1972)
 """
 _AFTER_PRIVACY_OR_ALONE = rf"""
-    (?: \b (?:exempt|restricted|confiden|private|closed|in\scommittee|exclu|publication|virtue|disclos) .{{0,200}}
+    (?: \b (?: exempt | restricted | confiden | private | closed | in\scommittee | exclu | publication | virtue
+             | disclos | information | as\sdefined ) .{{0,200}}
       | (?:^|[.(:]) \s* (?:{UNDER}\s)? (?:{_PARAGRAPHS}{_OF})? )
 """
 _SCHEDULE = rf"""
