@@ -31,6 +31,8 @@ def typed(note):
         "To consider a report.\n\nTo be considered in private.",
         "To consider a report. To be considered in private.",
         "To consider a report (to be taken in private).",
+        "Report of the Clerk, to be taken in private.",
+        "NB This item will be heard in private.",
         "To consider the lease in closed session.",
         "Confidential item.",
         "Private report.",
@@ -51,10 +53,17 @@ def test_a_note_closes_its_own_item(note):
         f"Items to be considered in private under {GROUND}.",
         "The following items will be considered in private.",
         "To resolve to continue in private.",
+        "Part 2 - To be taken in private.",
+        f"Exempt business (to be considered in private under {GROUND})",
     ],
 )
 def test_a_heading_or_a_motion_closes_the_later_items(line):
     assert closed(typed(line)) == "3 4"
+
+
+@pytest.mark.parametrize("title", [b"Date of Next Meeting", b"Any Other Urgent Business"])
+def test_after_the_last_open_item_it_is_a_heading(title):
+    assert closed(typed("To be taken in private.").replace(b"The Boatyard", title)) == "3 4"
 
 
 @pytest.mark.parametrize(
@@ -63,6 +72,8 @@ def test_a_heading_or_a_motion_closes_the_later_items(line):
         "This item will not be taken in private.",
         "To consider the parking in private roads.",
         "To consider an investment in private housing.",
+        "To consider a rise in private-sector rents.",
+        "To consider the trees in private (unadopted) roads.",
         "To receive the decision taken in private.",
         "To hear whether the talks are to be held in private.",
         "To be discussed in committee.",
@@ -78,6 +89,7 @@ def test_other_notes_close_nothing(note):
         ("To be taken in private", "", "2"),
         ("To be taken in private", BOLD, "3 4"),
         (f"To be taken in private under {GROUND}.", BOLD, "2"),
+        (f"To be taken in private under {GROUND}.", f'{BOLD}<w:sz w:val="32"/>', "3 4"),
         (f"Exempt Item under {GROUND}", BOLD, "3 4"),
     ],
 )
@@ -102,6 +114,7 @@ def test_a_note_in_minutes(last_line, expected):
         ({"description": "To be heard in private."}, {}, True),
         ({}, {"group": "To be taken in private"}, False),
         ({}, {"group": "TO BE TAKEN IN PRIVATE", "exemption": GROUND}, False),
+        ({}, {"group": "Part 2 - to be taken in private", "exemption": GROUND}, False),
         ({}, {"group": "Exempt Items", "exemption": GROUND}, False),
     ],
 )

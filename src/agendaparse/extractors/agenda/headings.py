@@ -7,10 +7,10 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.applications.works import names_building_works
-from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_last_title, is_other_business
 from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.grammar.privacy.grounds import cited_ground
-from agendaparse.grammar.privacy.notes import labels_item, says_how_taken
+from agendaparse.grammar.privacy.notes import labels_item, names_several_items, says_how_taken
 
 MAX_TITLE_WORDS = 14  # of a title without a number
 MAX_PART_WORDS = 24
@@ -45,10 +45,12 @@ def is_note_on_item(item: Block, entry: Block) -> bool:
     The words may be either, so it must be a sentence, cite a ground, or be set as text under the item's title.
     """
     text = entry.text
-    if entry.capitals or entry.position.wide or text.endswith(":"):
-        return False
     stands_out = entry.bold or entry.kind == "heading"
     if not (says_how_taken(text) or (labels_item(text) and not stands_out)):
+        return False
+    is_set_as_heading = entry.capitals or entry.position.wide or (stands_out and entry.size > item.size)
+    ends_open_business = is_last_title(item.text) or is_other_business(item.text)
+    if is_set_as_heading or ends_open_business or text.endswith(":") or names_several_items(text):
         return False
     is_set_as_text = not stands_out and item.visibly_emphasised
     return text.endswith(".") or cited_ground(text) is not None or is_set_as_text

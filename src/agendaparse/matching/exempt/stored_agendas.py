@@ -5,7 +5,7 @@ from itertools import zip_longest
 from agendaparse.grammar.meetings.exclusions import considers_exclusion, is_always_open, is_closed_title
 from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.grammar.privacy.grounds import cited_ground
-from agendaparse.grammar.privacy.notes import says_how_taken
+from agendaparse.grammar.privacy.notes import names_several_items, says_how_taken
 from agendaparse.matching.exempt.flags import with_values
 from agendaparse.models import AgendaItem, AgendaPack
 
@@ -34,4 +34,5 @@ def _heads_group(item: AgendaItem, following: AgendaItem | None) -> bool:
     """Whether a note on an item and its ground were stored as the group and the exemption of the next item."""
     if following is None or following.group == item.group or not following.exemption:
         return False
-    return says_how_taken(following.group or "") and not (following.group or "").isupper()
+    group = following.group or ""
+    return says_how_taken(group) and not (group.isupper() or names_several_items(group))
