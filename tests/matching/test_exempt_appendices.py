@@ -88,6 +88,9 @@ def test_a_report_with_that_appendix_printed_in_it_is_closed():
     [
         (["#Offers - Appendix 4", "It is low."], True),
         (["#Offers APPENDIX 4", "It is low."], True),
+        (["#Offers received Appendix 4", "It is low."], True),
+        (["#Offers / Appendix 4", "It is low."], True),
+        (["#Summary of Appendix 4", "It is low."], False),
         (["#Item 7 Appendix 4", "It is low."], True),
         (["#Appendix Four", "It is low."], True),
         (["#Appendix No. 4", "It is low."], True),

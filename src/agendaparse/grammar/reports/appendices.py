@@ -32,9 +32,13 @@ _HEADED = regex.compile(
     regex.IX,
 )
 _FILE = regex.compile(rf"(?:^\d+\s+|\s)[-–]\s?{APPENDIX}\b", regex.IGNORECASE)
+_BEFORE_REFERENCE = r"""  # "see Appendix 2", "Exempt Appendix 2"
+    \b (?: see | (?:with)?in | at | to | of | on | per | and | or | the | from | with | for | under | about
+         | exempt | confidential | restricted | private ) \s
+"""
 _AFTER_TITLE = regex.compile(  # "Bids - Appendix 2", "Bids (Appendix 2)", "Item 7 Appendix 2"
     rf"""
-    (?: [-–—:,|(\[] | \bitem \s \d\w{{0,3}} | (?-i:\p{{L}}\p{{Ll}}\s(?=\p{{Lu}}{{2}})) ) \s*
+    (?: [-–—:,|/(\[] \s* | \w \s (?<!{_BEFORE_REFERENCE}) (?-i:(?=\p{{Lu}})) )
     (?P<name> {APPENDIX} \s* (?: [a-z]?\d{{1,2}}[a-z]? | [a-z] | [ivx]{{2,4}} ) ) [)\]]? $
     """,
     regex.IX,
