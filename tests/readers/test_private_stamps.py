@@ -48,6 +48,12 @@ def test_a_slanted_watermark_need_not_cross_the_text():
     assert read(pdf_of(f"{BODY} BT /B 50 Tf .7 .7 -.7 .7 150 100 Tm (CONFIDENTIAL) Tj ET")) == ("CONFIDENTIAL", True)
 
 
+def test_a_slanted_title_stays_in_the_text():
+    (section,) = agendaparse.parse(pdf_of(f"{BODY} BT /B 50 Tf .97 .2 -.2 .97 90 300 Tm (Summer Fair) Tj ET")).sections
+    assert section.watermark is None
+    assert "Summer Fair" in [block.text for block in section.blocks]
+
+
 @pytest.mark.parametrize(
     ("foot", "is_private"),
     [

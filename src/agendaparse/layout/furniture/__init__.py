@@ -27,11 +27,11 @@ def take_furniture(
         pages: All pages of the document.
         traits: What the source shows about its pages.
         grids: The cache of each page's ruled grids, shared with later steps.
-        wording: Recognises the name of an issuer in a running head, and the usual headings of sections.
+        wording: Recognises the name of an issuer in a running head, the usual headings of sections, and marks.
     """
     found = _Collected()
     for page in pages:
-        found.by_page[page.number].extend(take_watermarks(page))
+        found.by_page[page.number].extend(take_watermarks(page, wording))
     if traits.drawn:
         for tab in take_tabs(pages):
             found.by_page[tab.page].append(tab)

@@ -1,11 +1,12 @@
-"""Find watermarks: text that is huge and slanted, or is either and lies across the text of a page, once or tiled."""
+"""Find watermarks: huge or slanted text that lies across the text of a page, once or tiled, or a mark that is both."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import islice, pairwise
 
 from agendaparse.document import Box, Furniture, Page, Run
 from agendaparse.layout.tolerances import MIN_WATERMARK_SIZE_PT
+from agendaparse.layout.wording import NO_WORDING, Wording
 from agendaparse.utils.grouping import group_consecutive
 
 MIN_CROSSINGS = 3  # runs of the text that a watermark must touch
@@ -13,21 +14,21 @@ MAX_SAMPLE = 100  # runs in one style that are compared with the text; a map has
 OUTLINED_WORD = "DRAFT"  # the only five-letter watermark that word processors offer
 
 
-def take_watermarks(page: Page) -> Iterator[Furniture]:
+def take_watermarks(page: Page, wording: Wording = NO_WORDING) -> Iterator[Furniture]:
     """Remove watermarks from the runs of a page and return them, one for each copy."""
     yield from page.watermarks
-    for runs in _text_watermarks(page):
+    for runs in _text_watermarks(page, wording.is_mark):
         taken = set(map(id, runs))
         page.runs = [run for run in page.runs if id(run) not in taken]
         for copy in _copies(runs):
             box = Box.around(run.box for run in copy)
-            yield Furniture("watermark", "".join(run.text for run in copy).strip(), page.number, box, copy[0].rotation)
+            yield Furniture("watermark", _text_of(copy), page.number, box, copy[0].rotation)
     letters = _outlined_letters(page)
     if len(letters) == len(OUTLINED_WORD):
         yield Furniture("watermark", OUTLINED_WORD, page.number, Box.around(letters))
 
 
-def _text_watermarks(page: Page) -> Iterator[list[Run]]:
+def _text_watermarks(page: Page, is_mark: Callable[[str], bool]) -> Iterator[list[Run]]:
     """The runs of each watermark."""
     askew = defaultdict(list)
     for run in page.runs:
@@ -40,8 +41,14 @@ def _text_watermarks(page: Page) -> Iterator[list[Run]]:
         ):
             yield [run]
     for style, runs in askew.items():
-        if style.size >= MIN_WATERMARK_SIZE_PT or _crossings(runs, page) >= MIN_CROSSINGS:
+        # Other huge words that cross no text are content, such as the title of a poster.
+        is_huge_mark = style.size >= MIN_WATERMARK_SIZE_PT and any(is_mark(_text_of(copy)) for copy in _copies(runs))
+        if is_huge_mark or _crossings(runs, page) >= MIN_CROSSINGS:
             yield runs
+
+
+def _text_of(runs: Sequence[Run]) -> str:
+    return "".join(run.text for run in runs).strip()
 
 
 def _outlined_letters(page: Page) -> list[Box]:
