@@ -8,12 +8,12 @@ from tests.display.private_papers import PUBLIC, SECRET
 from tests.readers.pdf.build import pdf_of, text
 
 
-def pdf(*pages):
-    """Each page is its lines, with "|" between them."""
+def pdf(*pages, later_margins=""):
+    """Each page is its lines, with "|" between them. `later_margins` is drawn on all but the first."""
     pack = Pdf.new()
     for page in pages:
         content = "".join(text(line, y=760 - 30 * row) for row, line in enumerate(page.split("|")))
-        source = Pdf.open(BytesIO(pdf_of(content)))
+        source = Pdf.open(BytesIO(pdf_of(content + later_margins if len(pack.pages) else content)))
         pack.pages.extend(source.pages)
     pack.save(file := BytesIO())
     return file.getvalue()

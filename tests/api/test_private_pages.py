@@ -11,6 +11,7 @@ from tests.api.paged_papers import FRONT, MINUTES, MORE, PACK, pdf, report_page
 from tests.display.private_papers import PUBLIC, SECRET, report
 from tests.model_reader.samples import Scripted
 from tests.pipeline.printing import raw
+from tests.readers.pdf.build import text
 
 BIDS = f"Appendix 1|Bids|The best bid was from {SECRET}."
 MARKED = ["Not for publication|" + report_page(2, "Kiosk", "the tenant"), f"The rent is paid by {SECRET} each year."]
@@ -57,6 +58,14 @@ def pages_read(monkeypatch):
 )
 def test_earlier_pages_close_the_requested_ones(save, content, pages, expected):
     assert words_on_saved_page(agendaparse.parse(save(*content), pages=pages, ocr=False)) == expected
+
+
+@pytest.mark.parametrize("pages", ["3", "1,3", "1-2"])
+@pytest.mark.parametrize("y", [791, 30])
+def test_a_running_mark_counts_although_the_requested_pages_print_it_once(y, pages):
+    first, *later = report_page(2, "Kiosk", "the tenant"), f"{SECRET} pays the rent.", f"It is also owed by {SECRET}."
+    paper = pdf(first, *later, later_margins=text("Ambry Cabinet - Confidential", y=y))
+    assert words_on_saved_page(agendaparse.parse(paper, pages=pages, ocr=False)) == set()
 
 
 def test_an_earlier_page_of_a_reprint_closes_a_page():

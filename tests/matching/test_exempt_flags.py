@@ -216,6 +216,27 @@ def test_a_heading_at_the_foot_of_a_page_may_belong_to_the_next(kind, last_page,
     assert flagged(paper).sections[0].exempt is is_footer
 
 
+@pytest.mark.parametrize(
+    ("kind", "text_top", "is_private"), [("other", 70, True), ("other", 45, False), ("minutes", 70, False)]
+)
+def test_a_header_that_is_printed_once_closes_any_paper_but_minutes(kind, text_top, is_private):
+    page = {"page": 2, "bbox": [0, 0, 600, 800]}
+    paper = section(kind, *TEXT, first_page=1, last_page=2, where=[page])
+    for line, top in (("Elmbury Council Confidential", 30), ("It is low.", text_top)):
+        paper["blocks"].append(
+            {"kind": "paragraph", "text": line, "where": [page | {"bbox": [60, top, 200, top + 10]}]}
+        )
+    assert flagged(paper).sections[0].exempt is is_private
+
+
+def test_the_title_of_a_slide_is_no_header():
+    page = {"page": 2, "bbox": [0, 0, 800, 600]}
+    paper = section("other", *TEXT, first_page=1, last_page=2, where=[page])
+    title = {"kind": "heading", "text": "Keeping Data Confidential", "where": [page | {"bbox": [60, 10, 400, 30]}]}
+    paper["blocks"].append(title)
+    assert not flagged(paper).sections[0].exempt
+
+
 def test_a_record_of_no_known_section_may_be_from_an_exempt_one():
     others = (section("other"), section("other"))
     assert not flagged(*others, rag_tables=[{}]).rag_tables[0].in_exempt_section

@@ -15,7 +15,7 @@ from agendaparse.errors import DamagedError, UsageError
 from agendaparse.matching.exempt import with_exempt_flags
 from agendaparse.matching.exempt.excerpts import private_pages, with_flags_of
 from agendaparse.matching.exempt.withholding import pages_of, withheld_sections
-from agendaparse.models import AgendaPack
+from agendaparse.models import AgendaPack, PartName
 from agendaparse.pipeline.records import read_papers
 from agendaparse.pipeline.split import split_pack
 
@@ -24,7 +24,8 @@ if TYPE_CHECKING:
 
 type LayOut = Callable[[Container[int]], DocumentLayout]
 
-FLAGGED_PARTS = ("meeting", "agenda", "minutes", "reports", "sections")  # those that can show a paper to be private
+FLAGGED_PARTS: tuple[PartName, ...] = ("meeting", "agenda", "minutes", "reports", "sections")
+"""The parts that can show a paper to be private."""
 
 
 def parse_excerpt(

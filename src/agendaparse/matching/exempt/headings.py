@@ -13,14 +13,12 @@ from agendaparse.grammar.reports.appendices import (
     with_label_in_digits,
 )
 from agendaparse.grammar.reports.labels import is_release_status
-from agendaparse.grammar.reports.markings import TITLE_BLOCKS, TOP_BLOCKS, is_marking, marks_margin, read_markings
+from agendaparse.grammar.reports.markings import TITLE_BLOCKS, TOP_BLOCKS, is_marking, read_markings
 from agendaparse.grammar.reports.nil_values import is_nil_value, names_nobody
-from agendaparse.models import Section, SectionBlock
+from agendaparse.models import SectionBlock
 
 MAX_MARK_WORDS: Final = 6  # of a line that goes with a mark: "of the Local Government Act 1972"
 MAX_HEADING_WORDS: Final = 16  # a longer first line of a page is a sentence
-FOOTER_SHARE: Final = 0.09  # of the height of a page
-MIN_FOOTER_GAP_PT: Final = 20.0  # between the text and the footer
 
 
 def lines_of(blocks: Sequence[SectionBlock]) -> list[str]:
@@ -40,22 +38,6 @@ def has_marked_part(blocks: Sequence[SectionBlock]) -> bool:
         return True
     headings = (index for index, block in enumerate(blocks) if block.kind == "heading" and _is_own_mark(block.text))
     return any(_heads_text(blocks, index) and not _heads_notice(blocks, index) for index in headings)
-
-
-def has_marked_footer(section: Section) -> bool:
-    """Whether a mark is at the foot of a paper's first page. A footer that no other page repeats stays in the text."""
-    page = section.where[0].bbox if section.where else None
-    if page is None:
-        return False
-    own = (block for block in section.blocks if page_of(block) == section.first_page)
-    boxes = [(block, box) for block in own if block.where and (box := block.where[0].bbox)]
-    for block, (_, top, _, _) in boxes:
-        may_head_next_page = block.kind != "paragraph" and len(section.pages) > 1
-        if top < page[3] * (1 - FOOTER_SHARE) or may_head_next_page or mentions_appendix(block.text):
-            continue
-        if marks_margin(block.text) and not any(top - MIN_FOOTER_GAP_PT < box[3] <= top for _, box in boxes):
-            return True
-    return False
 
 
 def inner_headings(blocks: Sequence[SectionBlock], is_wanted: Callable[[str], bool]) -> Iterator[str]:

@@ -22,7 +22,8 @@ from agendaparse.matching.exempt.appendices import (
     named_in_item,
 )
 from agendaparse.matching.exempt.flags import Corrected
-from agendaparse.matching.exempt.headings import has_marked_footer, has_marked_part, lines_of, page_of
+from agendaparse.matching.exempt.headings import has_marked_part, lines_of, page_of
+from agendaparse.matching.exempt.margins import has_marked_margin
 from agendaparse.matching.exempt.part_two import part_two_papers
 from agendaparse.models import AgendaPack, Section
 from agendaparse.models.agenda import full_numbers
@@ -106,7 +107,7 @@ def _is_marked(section: Section, *, is_named: bool, is_public: bool) -> bool:
         return True
     if section.kind in FRONT_KINDS:  # no other mark counts, because an agenda also lists its exempt items
         return any(read_markings(lines_of(section.blocks[:TOP_BLOCKS])[:TOP_BLOCKS]))
-    if has_marked_footer(section):
+    if has_marked_margin(section):
         return True
     blocks = [block for block in section.blocks if section.kind != "work_plan" or not classifies_entry(block.text)]
     if section.kind != "minutes" and has_marked_part(blocks):  # each minute has a flag of its own
