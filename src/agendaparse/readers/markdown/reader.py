@@ -230,7 +230,7 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
             continue
         kind, end = next(((kind, end) for kind, ends in _TABLE_ENDS.items() if (end := ends(lines, at)) > at), ("", at))
         rows = list(lines[at:end])
-        if not kind and at in tabbed:
+        if len(rows) < 2 and at in tabbed:  # a header with an empty corner starts with a bar
             kind, table = tabbed[at]
             end = table.lines.stop
             rows = list(map("\t".join, table.rows))
