@@ -85,3 +85,16 @@ def test_a_header_of_two_texts_on_each_page_is_no_running_head():
 
 def test_a_running_head_of_two_texts_is_no_header():
     assert long_list([["Cabinet", "May"]], 70) == [""]
+
+
+def test_a_running_head_directly_above_sums_is_no_header():
+    assert long_list([["Cabinet", "12 May 2031"]], 45) == [""]
+    assert long_list([["Elmstow Council", "Appendix A"]], 45) == [""]
+
+
+def test_a_count_of_pages_directly_above_sums_is_removed():
+    pages = [Canvas(number) for number in range(1, 4)]
+    for number, canvas in enumerate(pages, 1):
+        rows = [[f"{name}{'aei'[number - 1]}", f"{number},{len(name)}50"] for name in ("Ash", "Birch", "Larches")]
+        draw(canvas, [["Budget book", f"{number}/3"], *rows], ruled=False)
+    assert not [row for table in tables_of(parse_pages(pages)) for row in table if "/" in row]

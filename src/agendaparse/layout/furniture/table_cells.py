@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from agendaparse.document import Line, Page
+from agendaparse.document import Box, Line, Page
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.pages import bare_page_number
 from agendaparse.grammar.tables.cell_numbers import is_numeric
 from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
@@ -18,6 +19,8 @@ from agendaparse.utils.grouping import group_by
 MAX_PAGE_NUMBERS = 2  # on one line: the pack's and the paper's own
 MAX_ROW_STEP = 2.0  # line heights from a header to the middle of the row below
 
+_SHORT_YEARS = regex.compile(r"(\d\d)/(\d\d)")
+
 
 def table_headers(strips: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> set[int]:
     """The ids of the strips that head a table of statuses or of figures, and so repeat as a running head does."""
@@ -26,18 +29,24 @@ def table_headers(strips: Sequence[MarginStrip], pages: Mapping[int, Page], word
         lines = lines_of((run for strip in on_page for run in strip.runs), page) if len(on_page) > 1 else []
         if len(on_page) >= MIN_COLUMNS:
             runs.update(map(id, rated_header_runs(lines, wording)))
-        if any(_may_head_columns(line, pages[page]) for line in lines):
+        if any(_may_head_columns(line, pages[page], wording) for line in lines):
             runs.update(map(id, numeric_header_runs(lines_of(pages[page].runs, page))))
     return {id(strip) for strip in strips if id(strip.run) in runs}
 
 
-def _may_head_columns(line: Line, page: Page) -> bool:
-    """Whether a line has many parts, or two with a number directly below the last. Many running heads have two."""
+def _may_head_columns(line: Line, page: Page, wording: Wording) -> bool:
+    """Whether a line has many parts, or two that name numbers. Many running heads have two, and may be above some."""
     if len(line.segments) != 2:
         return len(line.segments) >= MIN_COLUMNS
-    last = line.segments[-1].box
-    near = (run for run in page.runs if last.bottom < run.box.mid_y < last.bottom + MAX_ROW_STEP * last.height)
-    return any(run.box.overlap_x(last) > 0 and is_numeric(run.text) for run in near)
+    first, last = line.segments
+    return _is_above_number(last.box, page) and (
+        wording.is_usual_header(last.text) or _is_above_number(first.box, page)
+    )
+
+
+def _is_above_number(box: Box, page: Page) -> bool:
+    near = (run for run in page.runs if box.bottom < run.box.mid_y < box.bottom + MAX_ROW_STEP * box.height)
+    return any(run.box.overlap_x(box) > 0 and is_numeric(run.text) for run in near)
 
 
 def numbers_in_tables(strips: Sequence[MarginStrip], pages: Mapping[int, Page], grids: GridCache) -> set[int]:
@@ -57,12 +66,18 @@ def _is_plain_number(strip: MarginStrip) -> bool:
 def _cells_among(numbers: Sequence[MarginStrip], pages: Mapping[int, Page], grids: GridCache) -> Iterator[MarginStrip]:
     """Yield the numbers of one line that are a row of figures, are in a drawn table, or head columns of figures."""
     page = pages[numbers[0].page]
-    may_be_years = numbers[0].at_top and any("/" in strip.text for strip in numbers)
+    may_be_years = numbers[0].at_top and any(_is_financial_year(strip.text) for strip in numbers)
     header = set(map(id, numeric_header_runs(lines_of(page.runs, page.number)))) if may_be_years else set()
     for strip in numbers:
         is_drawn = _is_in_grid(strip, page, grids) and not are_in_banners([strip], pages)
         if is_drawn or len(numbers) > MAX_PAGE_NUMBERS or id(strip.run) in header:
             yield strip
+
+
+def _is_financial_year(text: str) -> bool:
+    """Whether a text is like "31/32", and not "3/12"."""
+    years = _SHORT_YEARS.fullmatch(text)
+    return years is not None and int(years[1]) + 1 == int(years[2])
 
 
 def _is_in_grid(strip: MarginStrip, page: Page, grids: GridCache) -> bool:
