@@ -28,6 +28,21 @@ def test_aligned_numbers_are_a_table():
     assert (table.method, table.ruled) == ("aligned", False)
 
 
+@pytest.mark.parametrize(
+    ("top", "heading", "columns", "count"),
+    [
+        (["", "Old", "New"], "NET EFFECT OF THE PLAN ON RESERVES", 3, 5),
+        (["", "Old", "New"], "The effect on reserves is shown here", 3, 3),
+        (["", "", "Annex"], "NET EFFECT OF THE PLAN ON RESERVES", 3, 3),
+        (["", "Annex"], "NET EFFECT OF THE PLAN ON RESERVES", 2, 3),
+    ],
+)
+def test_a_long_heading_of_the_first_group_does_not_cut_off_the_header(top, heading, columns, count):
+    body = [["Pay", "1.0", "1.2"], ["Fees", "3.0", "3.1"], ["Grants", "4.5", "4.0"]]
+    (table,) = tables_in([top, [heading], *(row[:columns] for row in body)], [60, 300, 400])
+    assert len(table.rows) == count
+
+
 def test_a_heading_between_rows_stays_a_row():
     rows = [["Pay", "1.0"], ["Prices", "2.5"], ["Other income", ""], ["Fees", "3.0"], ["Grants", "4.5"]]
     (table,) = tables_in(rows, [60, 300])

@@ -325,6 +325,8 @@ def _count_lines_above(before: Sequence[ChunkRow], first: ChunkRow, numbers: Seq
         max_step = MAX_HEADER_STEP_LINES if len(over) > 1 or not count else WRAPPED_LINES * BLANK_LINE_LINES
         if below.y - row.y > max_step or (not over and split_label(row.line.text)[0]):
             break
+        if distance == 1 and not over and _ends_with_group_heading(before, numbers):
+            continue
         if not all(_could_be_header(chunk, first, numbers) for chunk in row.chunks) or (
             count and _is_title(row, below)
         ):
@@ -333,6 +335,12 @@ def _count_lines_above(before: Sequence[ChunkRow], first: ChunkRow, numbers: Seq
             break
         count = distance if over else count
     return count
+
+
+def _ends_with_group_heading(before: Sequence[ChunkRow], numbers: Sequence[Interval]) -> bool:
+    """Whether the last line is in capitals, under the headers of several columns. It may be longer than a header."""
+    has_headers = len(numbers) > 1 and _has_text_in_each(before[-MAX_LINES_TO_HEADER:], numbers)
+    return has_headers and before[-1].line.text.isupper()
 
 
 def _is_title(row: ChunkRow, header: ChunkRow) -> bool:
