@@ -70,7 +70,10 @@ class PlanHeader(NamedTuple):
 
 
 def find_header(table: Table) -> PlanHeader | None:
-    """The header of a register, which names a title column and at least one other; None if there is none."""
+    """The header of a register, which names a title column and at least one other; None if there is none.
+
+    A plan needs more than layout's header because it has no figures, so only the roles of its columns show the row.
+    """
     for number, row in enumerate(table.rows[:HEADER_ROWS]):
         cells = [cell for cell in row if cell.text]
         if len(cells) < 2:

@@ -43,7 +43,10 @@ def spaced(name: str) -> str:
 
 
 def find_header(rows: list[Row]) -> HeadedGrid:
-    """Find the header, and take the titles and labels above it out of the table."""
+    """Find the header, and take the titles and labels above it out of the table.
+
+    This only marks the row for layout, as tags do in other formats, because a frame has no styles to show it.
+    """
     top = _header_index(rows)
     if top is None or _is_form(rows[top:]):
         return HeadedGrid(rows)
