@@ -57,3 +57,12 @@ def test_the_command_explains_a_table_of_text(tmp_path):
     assert "row 1 is the last above the figures (_to_first_figures in layout/tables/header_rows.py)" in text
     assert "`--table` explains" in run("inspect", path, "--block", "sofa").stdout
     assert run("inspect", path, "--table", "sofa", "--block", "sofa").exit_code == 2
+
+
+def test_a_header_that_markdown_marks_is_told_from_one_that_layout_finds(tmp_path):
+    path = tmp_path / "fees.md"
+    path.write_text("# Fees\n\n| Fee | Old |\n|---|---|\n| Bin | 52 |\n\n| Hall | Pitch |\n|---|---|\n| 30 | 32 |\n")
+    text = " ".join(run("inspect", path, "--table", "pitch").stdout.split())
+    assert "row 1 was already marked as a header when the table was found" in text
+    assert "may have a header of its own (_continues_without_geometry in" in text
+    assert "row 1 has emphasis, years or units" in explain(["*Moorings|Old|New\nSkiff|1,250|1,310"], "skiff")

@@ -125,7 +125,7 @@ def _count_header_rows(rows: Rows) -> tuple[int, list[Step]]:
     count = 0
     while not (objection := _why_unmarked(rows, count)):
         count += 1
-    steps = [Step(_why_unmarked, "tags, emphasis, years or units mark the header")] if count else []
+    steps = [Step(_why_unmarked, f"row {number} {_mark_of(row)}") for number, row in enumerate(rows[:count], 1)]
     steps.append(Step(_why_unmarked, f"row {count + 1} is not marked as a header, because {objection}"))
     for rule, reason in (
         (_to_usual_names, "has usual names of columns"),
@@ -139,6 +139,11 @@ def _count_header_rows(rows: Rows) -> tuple[int, list[Step]]:
             count = revised
             steps.append(Step(rule, f"row {count} {reason}" if count else "row 1 is the heading of the first group"))
     return count, steps
+
+
+def _mark_of(row: Row) -> str:
+    is_tagged = all(cell.header for cell in filled_cells(row))
+    return "was already marked as a header when the table was found" if is_tagged else "has emphasis, years or units"
 
 
 def _why_unmarked(rows: Rows, index: int) -> str | None:
@@ -240,7 +245,7 @@ def _continues_header(rows: Rows, index: int) -> bool:
     if not names or any(_NO_FIGURE.fullmatch(cell.text) for cell in names):
         return False
     if any(cell.text for cell in rows[index] if not cell.column):
-        above = [cell for cell in rows[index - 1] if cell.text] if index else []
+        above = filled_cells(rows[index - 1]) if index else []
         if len(names) < 2 or not above or not all(cell.column and cell.colspan > 1 for cell in above):
             return False
     figures = figure_columns(rows[index + 1 :])
@@ -264,7 +269,7 @@ def _is_only_heading(rows: Rows) -> bool:
 
 def _starts_group(row: Row, above: Rows) -> bool:
     """Whether a plain row follows the heading of a group, which is below the column headers."""
-    has_headers = any(sum(bool(cell.text) for cell in other) > 1 for other in above)
+    has_headers = any(len(filled_cells(other)) > 1 for other in above)
     return has_headers and _heads_group(above[-1]) and not any(cell.bold for cell in row)
 
 
@@ -317,7 +322,7 @@ def _count_rows_above_numbers(rows: Rows) -> int:
             return count
         is_lone_label = len(filled) == 1 and filled[0].colspan == 1
         if not filled or is_lone_label:  # a blank row, or the heading of the first rows
-            is_below_header = count > 0 and sum(bool(cell.text) for cell in rows[count - 1]) >= MIN_HEADERS
+            is_below_header = count > 0 and len(filled_cells(rows[count - 1])) >= MIN_HEADERS
             return count if is_below_header and _is_above_figures(rows[: count + MAX_MARKED_ROWS + 1], count) else 0
         if count and _has_one_status(row):
             return 0
@@ -373,7 +378,7 @@ def _is_emphasised(row: Row, rows: Rows) -> bool:
     bold = all(cell.bold for cell in row)
     if not bold and any(cell.fill is None for cell in row):
         return False
-    others = [[cell for cell in other if cell.text] for other in rows[MAX_MARKED_ROWS:] or rows[-1:]]
+    others = list(map(filled_cells, rows[MAX_MARKED_ROWS:] or rows[-1:]))
     alike = sum(all(cell.bold if bold else cell.fill == row[0].fill for cell in other) for other in others if other)
     return 2 * alike <= max(len(others), 1)
 
@@ -381,7 +386,7 @@ def _is_emphasised(row: Row, rows: Rows) -> bool:
 def _is_shaded_like_the_body(row: Row, rows: Rows, index: int) -> bool:
     """Whether a plain row under column headers has another fill, which is a traffic light or recurs as a band."""
     first = row[0]
-    above = [cell for cell in rows[index - 1] if cell.text]
+    above = filled_cells(rows[index - 1])
     if len(above) < 2 or first.fill == above[0].fill or all(cell.bold for cell in row):
         return False
     if any(cell.colspan > 1 for cell in above):
