@@ -59,6 +59,7 @@ def label(text, x=300, y=300, size=9):
 
 TICKS = ["30%", "20%", "10%", "0%"]
 TITLE = label("Fees by Year", 220, 225, size=14)
+BOLD_KEY = run("Boats", 300, 450, size=9, bold=True)
 SLICES = [PIE, Shape("drawing", Box(270, 280, 340, 350), fill=0xCC6633)]
 SHARES = [label("Boats, 70%", 120, 300), label("Cars, 30%", 380, 302)]
 GRID = [rule(130, 400, 257 + 40 * at) for at in range(4)]
@@ -79,6 +80,17 @@ GRID = [rule(130, 400, 257 + 40 * at) for at in range(4)]
         pytest.param([FRAME], [TITLE, *SCALE, label("Fees rose in May.", y=450)], TICKS, id="a note"),
         pytest.param([FRAME], [TITLE, *SCALE, label("• Fees rose by a third", y=450)], TICKS, id="a point"),
         pytest.param([FRAME], [TITLE, *SCALE, label("Figure 2: Fees", y=450)], TICKS, id="a caption"),
+        pytest.param([FRAME], [TITLE, *SCALE, label("Source: census", y=450)], TICKS, id="a source"),
+        pytest.param([FRAME], [TITLE, *SCALE, label("Fees are higher in May", y=450)], TICKS, id="a clause"),
+        pytest.param(
+            [FRAME], [label("Fees in each year", y=225), *SCALE, BOLD_KEY], TICKS, id="a title and a bold key"
+        ),
+        pytest.param(
+            [FRAME],
+            [TITLE, *SCALE, label("Next Steps", y=300, size=11), label("Fees rose in May.", y=340, size=11)],
+            TICKS,
+            id="commentary beside the plot",
+        ),
         pytest.param([FRAME], [TITLE, *column("150", "100", "50", "0")], ["150", "100", "50", "0"], id="plain numbers"),
         pytest.param([FRAME, *SLICES], [TITLE, *SHARES], ["Boats, 70%", "Cars, 30%"], id="a pie"),
         pytest.param([FRAME, *bars(40, 90, 70)], [TITLE, *SHARES], ["Boats, 70%", "Cars, 30%"], id="bars"),
@@ -88,6 +100,10 @@ GRID = [rule(130, 400, 257 + 40 * at) for at in range(4)]
         pytest.param(bars(40, 90, 70), SCALE, TICKS, id="bars without rules or a frame"),
         pytest.param([PIE], SCALE, TICKS, id="a line without rules or a frame"),
         pytest.param(GRID, [*SCALE, label("Next Steps", 100, 410, size=12)], TICKS, id="a heading under the plot"),
+        pytest.param(GRID, [*SCALE, run("Next Steps", 100, 410, size=9, bold=True)], TICKS, id="a small heading"),
+        pytest.param(GRID, [*SCALE, label("3. Next steps", 100, 410)], TICKS, id="a numbered line under the plot"),
+        pytest.param(GRID, [*SCALE, label("• Boats up", 100, 410)], TICKS, id="a short point under the plot"),
+        pytest.param(GRID, [*SCALE, label("The causes:", 100, 410)], TICKS, id="a lead-in under the plot"),
         pytest.param(GRID, [*SCALE, label("Ferry fares", 440, 320)], TICKS, id="text beside the plot"),
         pytest.param([AXIS], SCALE, [], id="figures that fall, and no plot"),
     ],
@@ -100,5 +116,5 @@ def test_the_labels_of_a_chart_are_marked(shapes, runs, labels):
 
 
 def test_a_bold_label_is_no_heading():
-    (only,) = layout_pages(page([TITLE, *SCALE, run("Boats", 300, 450, size=9, bold=True)], shapes=[FRAME]))
+    (only,) = layout_pages(page([TITLE, *SCALE, BOLD_KEY], shapes=[FRAME]))
     assert (blocks(only)[-1].text, blocks(only)[-1].kind) == ("Boats", "paragraph")
