@@ -152,6 +152,7 @@ def test_without_pages_a_table_that_goes_on_after_a_stamp_starts_no_document(row
 
 
 LEGAL = ("# Legal implications", "The wall is ours.")
+LISTED = ("Appendix A: Wall Policy",)
 FIRST = ("# 1. The Wall", PROSE)
 
 
@@ -166,6 +167,12 @@ FIRST = ("# 1. The Wall", PROSE)
         ((), ("# Title: A Sound Wall", PROSE), [2]),
         (FIRST, ("# Title: A Sound Wall", *FIRST), [2]),
         (LEGAL, ("# A Sound Wall", *FIRST, *LEGAL), [2]),
+        (LEGAL, ("# Report title: A Sound Wall", *FIRST, *LEGAL), []),
+        (LEGAL, ("# Title: A Sound Wall", *FIRST), [2]),
+        ((), ("# A Sound Wall", *FIRST, "# Human Rights", PROSE), [2]),
+        (LISTED, ("# Wall Policy 2030", *FIRST, *LEGAL), [2]),
+        (LISTED, ("# Title: Wall Policy", *FIRST), [2]),
+        (LISTED, ("# Report title: Wall Policy", *FIRST), []),
         ((), ("# A Sound Wall", "Appendix A to the report on the wall of the harbour.", *FIRST, *LEGAL), [2]),
     ],
 )
@@ -173,3 +180,8 @@ def test_the_text_of_a_report_follows_its_summary_sheet(summary, overleaf, expec
     first = sheet(*REPORT, *summary, *ENDED)
     assert starts(first, sheet(*overleaf, title_size=20)) == expected
     assert starts(first, sheet(*overleaf, font="Georgia")) == [2]
+
+
+def test_the_implications_of_a_later_document_make_no_summary_sheet():
+    later = sheet(*LEGAL, font="Georgia")
+    assert starts(sheet(*REPORT, *ENDED), sheet("# A Sound Wall", *FIRST, title_size=20), later) == [2]
