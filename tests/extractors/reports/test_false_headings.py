@@ -61,3 +61,8 @@ def test_the_scale_and_key_of_a_chart_are_not_paragraphs():
 def test_a_line_in_slightly_larger_type_is_a_heading_where_others_start(size, left, count):
     text = [run("Harbour Fees", y=200, size=16), *wrapped(BODY, y=230, width=430)]
     assert len(headings(printed(*text, run("Ferry Fares", left, 570, size=size)))) == count
+
+
+def test_a_short_line_in_the_size_of_other_paragraphs_is_no_heading():
+    text = [run("Harbour Fees", y=200, size=16), run(BODY[:70] + " on a pier", y=230, size=13)]
+    assert "Total cost £900" not in headings(printed(*text, run("Total cost £900", y=570, size=13)))

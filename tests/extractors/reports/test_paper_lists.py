@@ -282,6 +282,7 @@ def test_an_underlined_link_is_a_paper_and_not_a_heading():
         ("", "3. Equality Impact Assessment\n4. Map", 4),
         ("", "3. Equality Impact Assessment", 3),
         ("", "3. Legal implications\nThe pier is ours.", 2),
+        ("# ", "3. Legal implications\nThe pier is ours.", 2),
         ("# ", "3. Background papers\nNone", 2),
         ("# ", "# 3. Legal implications\nThe pier is ours.", 2),
     ],
@@ -289,6 +290,14 @@ def test_an_underlined_link_is_a_paper_and_not_a_heading():
 def test_an_entry_may_have_the_number_of_the_next_section(mark, last, count):
     found = report(f"{NUMBERED_HEAD}That the pier be let.\n{mark}2. Appendices\n1. Chart\n2. Fees\n{last}")
     assert len(found.appendices) == count
+
+
+def test_an_acronym_is_an_entry_under_a_bold_heading():
+    *top, title, chart, fees, last = items(
+        f"{NUMBERED_HEAD}That it be let.\n# 2. Appendices\n1. Chart\n2. Fees\n3. EQIA"
+    )
+    found = report_of([*top, replace(title, bold=True), chart, fees, replace(last, capitals=True)])
+    assert found.appendices[-1] == "3. EQIA"
 
 
 def test_paragraphs_that_are_numbered_with_their_headings_are_no_list():
