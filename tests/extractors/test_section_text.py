@@ -98,3 +98,23 @@ def test_rows_of_payments_do_not_make_minutes_a_table():
     for row in range(3, 8):
         cells += [cell(row, 0, "Paint"), cell(row, 1, "£20")]
     assert {block.kind for block in blocks_of(Table(cells, "ruled"), kind="minutes")} == {"paragraph"}
+
+
+@pytest.mark.parametrize(
+    ("kind", "labels", "order"),
+    [
+        ("report", ("(a)", "(b)"), ["Oars", "Sails", "See the lease", "It rained."]),
+        ("report", ("2.1", "2.2"), ["Oars", "See the lease", "Sails", "It rained."]),
+        ("minutes", ("1.", "2."), ["Oars", "See the lease", "Sails", "It rained."]),
+        ("front_sheet", ("1.", "2."), ["Oars", "See the lease", "Sails", "It rained."]),
+    ],
+)
+def test_a_footnote_follows_a_list_that_goes_on_overleaf(kind, labels, order):
+    blocks = blocks_of(
+        Block("list_item", "Oars", labels[0], pages=(1,)),
+        Block("list_item", "See the lease", "1", pages=(1,), in_footnote=True),
+        Block("list_item", "Sails", labels[1], pages=(2,)),
+        Block(text="It rained.", pages=(2,)),
+        kind=kind,
+    )
+    assert [block.text for block in blocks] == order

@@ -16,7 +16,9 @@ from agendaparse.extractors.common.printed_tables import has_traffic_lights, tab
 from agendaparse.extractors.page_breaks import with_page_breaks
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.layout.labels import is_label
+from agendaparse.layout.page_breaks import is_footnote
 from agendaparse.layout.tables.header_rows import header_of
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.split import Paper
 
 MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action
@@ -45,11 +47,12 @@ def build_blocks(
         joins: The result of `joins_among`.
     """
     items = list(_without_frames(paper.items, headed_frames=paper.kind in _RECORDS_IN_TABLES))
-    joined = _join_labels(_apply_joins(items, joins or {}))
-    blocks = (
-        _table_block(item, ctx) if isinstance(item, Table) else _text_block(item, ctx)
-        for item in (_join_voters(joined) if paper.kind == "minutes" else joined)
-    )
+    joined: Iterable[Item] = _join_labels(_apply_joins(items, joins or {}))
+    if paper.kind == "minutes":
+        joined = _join_voters(joined)
+    elif paper.kind not in FRONT_KINDS:  # in minutes and agendas, a list is of items, and each keeps its footnotes
+        joined = _with_footnotes_after_lists(joined)
+    blocks = (_table_block(item, ctx) if isinstance(item, Table) else _text_block(item, ctx) for item in joined)
     return tuple(block for block in blocks if block is not None)
 
 
@@ -132,6 +135,27 @@ def _merged(main: Block, blocks: Sequence[Block], label: str | None, text: str) 
         source_lines=source_lines_of(blocks),
         pages=tuple(dict.fromkeys(page for block in blocks for page in block.pages)),
     )
+
+
+def _with_footnotes_after_lists(items: Iterable[Item]) -> Iterator[Item]:
+    """Move the footnotes of a page below the rest of a list that goes on overleaf."""
+    held: list[Item] = []
+    in_list = False
+    for item in items:
+        if in_list and isinstance(item, Block) and is_footnote(item):
+            held.append(item)
+            continue
+        in_list = _is_list_entry(item)
+        if not in_list:
+            yield from held
+            held = []
+        yield item
+    yield from held
+
+
+def _is_list_entry(item: Item) -> bool:
+    """Whether an item is a point of a list, and not a paragraph with a number such as "2.1"."""
+    return isinstance(item, Block) and item.kind == "list_item" and "." not in (item.numeral or "")
 
 
 def _join_voters(items: Iterable[Item]) -> list[Item]:

@@ -134,3 +134,10 @@ def test_the_command_line_writes_json_lines_and_markdown(tmp_path):
     assert "--format chunks" in run("--max-chars", "400").stderr
     assert "markdown" in run("--format", "yaml").stderr
     assert "csv" not in run("--help").stdout
+
+
+def test_the_printed_page_is_that_of_the_first_page_although_its_footnote_comes_last():
+    entry = m.SectionBlock(kind="list_item", label="(b)", text="Sails", where=(m.Where(page=2, label="12"),))
+    footnote = m.SectionBlock(kind="paragraph", text="¹ See the lease.", where=(m.Where(page=1, label="11"),))
+    (chunk,) = pack_of(entry, footnote).chunks()
+    assert (chunk.metadata["first_page"], chunk.metadata["printed_page"]) == (1, "11")

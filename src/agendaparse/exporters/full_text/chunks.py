@@ -156,7 +156,7 @@ def _metadata(pack: AgendaPack, passage: Passage, spans: Sequence[_Span]) -> dic
         "heading_path": " > ".join(_common_headings(spans)) or None,
         "first_page": min(pages, default=None),
         "last_page": max(pages, default=None),
-        "printed_page": places[0].label if places else None,
+        "printed_page": min(places, key=lambda place: place.page or 0).label if places else None,
         "file": file_of(passage.section) or pack.source.name,
         "sha256": pack.source.sha256,
         **line_columns(places),
