@@ -55,7 +55,9 @@ _RATES_LIST = regex.compile(
     | \b(?:red|amber)\ (?:performance\ )?{_RATED}\b                                      # the amber risks
     | \b{_RATED}\b (?:\ \w+){{0,5}} \ (?:are|were|remain|turned|to|as)\ (?:red|amber)\b     # two KPIs turned red"""
 )
-_DEFINES = regex.compile(r"(?i)\b(?:if|unless|when|means?|criteria|definitions?|not?|none|will|would|must|should)\b")
+_DEFINES = regex.compile(r"(?i)\b(?:if|unless|when|means?|criteria|definitions?)\b")
+_NOT_A_FACT = regex.compile(r"(?i)\b(?:not?|none|will|would|must|should)\b")
+_RATES_ITS_SUBJECT = regex.compile(rf"(?i)(?!.*\b(?:one|following|{_RATED})\b).*\b(?:is|was|has)\b")  # "The pier is"
 
 _LABEL = r"(?:(?:overall|current|b?rag|status|rating|rated):?\ ){0,3}"
 _WORDS = r"\p{L}[\p{L}\ /'’-]{1,40}\p{L}"  # that may be a status
@@ -143,10 +145,14 @@ def heading_status(text: str) -> str:
 def listed_status(text: str) -> str:
     """The only colour that the last sentence of a text gives to a list below it; empty if it has none."""
     sentence = _SENTENCE_END.split(text)[-1][-MAX_CLAUSE_CHARS:]
-    if _DEFINES.search(sentence):
+    found = [match for match in STATUSES.extend(_ANY_STATUS).finditer(sentence) if match["colour"]]
+    if len({match["colour"].lower() for match in found}) != 1 or _DEFINES.search(sentence):
         return ""
-    colours = {match["colour"].lower() for match in STATUSES.extend(_ANY_STATUS).finditer(sentence) if match["colour"]}
-    return colours.pop() if len(colours) == 1 and STATUSES.extend(_RATES_LIST).search(sentence) else ""
+    before = sentence[: found[0].start()]
+    clause = before.rpartition(" and ")[2]  # "did not meet the target and are rated red"
+    if _NOT_A_FACT.search(clause) or _RATES_ITS_SUBJECT.match(before):
+        return ""
+    return found[0]["colour"].lower() if STATUSES.extend(_RATES_LIST).search(sentence) else ""
 
 
 def rated_title(text: str) -> RatedText | None:
