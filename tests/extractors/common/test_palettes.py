@@ -20,7 +20,7 @@ def total(fill):
 PALETTES = {
     "a tint for each year": [YEARS, TINTED, TINTED],
     "a heading among those rows": [YEARS, TINTED, TINTED, "Capital,,,,", TINTED],
-    "a header over two such columns": ["Fund,#pale Homes,#lilac Roads,#g Parks,<", *[TINTED.replace("#r", "#g")] * 2],
+    "a header over two such columns": [f"{YEARS},<", *[f"{TINTED},#r 5"] * 2],
     "a fill for each department": ["Directorate,Scheme,Cost", PARKS, ROADS, HOMES],
     "a tint for each total": [QUARTERS, "Fees,1,2,3", total("pale"), total("g"), total("a")],
 }
@@ -41,6 +41,11 @@ RATINGS = {
     ],
     "departments in the hues of grades": ["Directorate,Scheme,Cost", PARKS, ROADS],
     "departments in pale ratings": ["Directorate,Spend,Cost", "#r Parks,1,1", "#g Roads,2,2", "#pale Homes,3,3"],
+    "dark ratings beside departments": [
+        "Directorate,Scheme,Cost",
+        "#teal Homes,#brown Flats,1",
+        "#teal Roads,#olive Bypass,2",
+    ],
     "a rating beside a department": ["Directorate,Scheme,Cost", PARKS, "#olive Roads,Bypass,#r 2", HOMES],
     "rows that are rated alike all year": [QUARTERS, *(f"Bins,#{c} 1,#{c} 2,#{c} 3" for c in ("g", "r", "pale"))],
     "a rating above tinted totals": [QUARTERS, "Fees,1,2,#r 3", total("pale"), total("g")],
