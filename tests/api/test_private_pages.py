@@ -76,6 +76,17 @@ def test_an_earlier_page_of_a_reprint_closes_a_page():
     assert words_on_saved_page(pack) == set()
 
 
+def test_an_earlier_page_of_a_printed_meeting_page_closes_a_page():
+    first = (
+        "Agenda and minutes|Pier Committee - Tuesday, 4th June, 2030 7.00 pm|Agenda frontsheet PDF 90 KB|Items|"
+        f"1.|Kiosk Rents PDF 120 KB|Minutes:|RESOLVED that {PUBLIC} be let.|"
+        "2.|Exclusion of the Public|Minutes:|RESOLVED that the public be excluded."
+    )
+    pack = agendaparse.parse(pdf(first, f"3.|Staffing PDF 64 KB|Minutes:|RESOLVED that {SECRET} be paid."), pages=2)
+    assert SECRET in pack.to_markdown()
+    assert words_on_saved_page(pack) == set()
+
+
 def test_earlier_pages_that_are_damaged_close_nothing(monkeypatch):
     read_pages = pdf_reader.read_pages
     damaged = Page(1, 595, 842, problem="It is damaged.")

@@ -59,6 +59,11 @@ def test_each_sum_cites_the_page_that_it_is_on():
     assert str(pack.figures()[1].citation) == "a.pdf, PDF page 5"
 
 
+def test_a_sum_in_the_name_of_a_row_has_no_year_from_the_header():
+    pack = pack_of(table("2031/32|£", "Grants over £5,000|12"))
+    assert [(figure.text, figure.year) for figure in pack.figures()] == [("£5,000", None), ("12", "2031/32")]
+
+
 def test_the_year_is_not_taken_from_the_paper():
     pack = agendaparse.parse_text("# Budget 2031/32\n\nMinutes of the Cabinet held on 7 May 2031\n\nDues are £5.")
     assert [figure.year for figure in pack.figures()] == [None]

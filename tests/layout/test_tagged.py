@@ -196,3 +196,9 @@ def test_a_page_that_is_one_tag_is_laid_out_by_its_position() -> None:
     first, *_ = layout_pages(*map(printed, (1, 2, 3)), tags=[tree])
     assert texts(first)[:2] == ["It is let.", "Ferry Fares"]
     assert [furniture.text for furniture in first.furniture] == ["1"]
+
+
+def test_the_tags_order_a_page_that_is_several_groups() -> None:
+    runs = [marked("Left", 0, 300), marked("Right", 1, 150, x=400)]
+    (only,) = layout_pages(page(runs), tags=[tag("Document", tag("Div", 0), tag("Div", 1))])
+    assert texts(only) == ["Left", "Right"]

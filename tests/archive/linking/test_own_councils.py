@@ -118,6 +118,11 @@ def test_the_given_council_is_only_for_the_papers_that_it_is_given_with(tmp_path
     assert councils(archive) == {"h.md": HARNWELL, "x.md": None, "y.md": None}
 
 
+def test_the_given_council_is_no_evidence_for_the_only_other_paper(tmp_path):
+    archive_of(tmp_path, {"x.md": PLAIN}).close()
+    assert councils(archive_of(tmp_path, {"h.md": report("Budget")}, HARNWELL)) == {"h.md": HARNWELL, "x.md": None}
+
+
 def test_a_council_that_only_a_report_names_is_that_of_the_committees_other_meetings(tmp_path):
     papers = {
         "1/first.md": minutes(council="", body="Council", date=EVENING),

@@ -100,7 +100,13 @@ def test_under_bold_titles_the_style_shows_which_it_is(line, style, expected):
 
 @pytest.mark.parametrize(
     ("last_line", "expected"),
-    [("Discussed in closed session.", [0]), ("(Taken in private)", [0]), ("Taken in Private", [1])],
+    [
+        ("Discussed in closed session.", [0]),
+        ("(Taken in private)", [0]),
+        ("Taken in Private", [1]),
+        ("It was not discussed in private.", []),
+        ("Cllr Ash asked why it was heard in private.", []),
+    ],
 )
 def test_a_note_in_minutes(last_line, expected):
     business = [Business("Boatyard", f"It was let.\n{last_line}", 0), Business("Pier", "It is old.", 0)]
