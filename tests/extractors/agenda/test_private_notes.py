@@ -34,6 +34,8 @@ def typed(note):
         "Report of the Clerk, to be taken in private.",
         "NB This item will be heard in private.",
         "To consider the lease in closed session.",
+        "For consideration in private.",
+        "The Committee will consider this item in closed session.",
         "Confidential item.",
         "Private report.",
         f"Exempt information under {GROUND}.",
@@ -77,6 +79,8 @@ def test_after_the_last_open_item_it_is_a_heading(title):
         "To receive the decision taken in private.",
         "To hear whether the talks are to be held in private.",
         "To be discussed in committee.",
+        "For discussion in private homes and schools.",
+        "The Committee will not consider this item in private.",
     ],
 )
 def test_other_notes_close_nothing(note):
@@ -96,6 +100,13 @@ def test_other_notes_close_nothing(note):
 def test_under_bold_titles_the_style_shows_which_it_is(line, style, expected):
     titles = [p(title, "", BOLD) for title in ("Agenda", "1. Apologies", "2. Boatyard", "3. Pier", "4. Dues")]
     assert closed(docx("".join([*titles[:3], p(line, "", style), *titles[3:]]))) == expected
+
+
+@pytest.mark.parametrize(("title", "marks", "expected"), [("", "## ", "3 4"), ("## ", "### ", "2"), ("## ", "", "2")])
+def test_a_heading_among_plain_titles_closes_the_later_items(title, marks, expected):
+    titles = [f"{title}{text}" for text in ("1. Apologies", "2. Boatyard", "3. Pier", "4. Dues")]
+    lines = ["# Agenda", *titles[:2], f"{marks}To be taken in private.", *titles[2:]]
+    assert closed("\n\n".join(lines).encode()) == expected
 
 
 @pytest.mark.parametrize(

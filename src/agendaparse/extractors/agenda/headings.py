@@ -48,12 +48,17 @@ def is_note_on_item(item: Block, entry: Block) -> bool:
     stands_out = entry.bold or entry.kind == "heading"
     if not (says_how_taken(text) or (labels_item(text) and not stands_out)):
         return False
-    is_set_as_heading = entry.capitals or entry.position.wide or (stands_out and entry.size > item.size)
+    is_set_as_heading = entry.capitals or entry.position.wide or (stands_out and _outranks_title(entry, item))
     ends_open_business = is_last_title(item.text) or is_other_business(item.text)
     if is_set_as_heading or ends_open_business or text.endswith(":") or names_several_items(text):
         return False
     is_set_as_text = not stands_out and item.visibly_emphasised
     return text.endswith(".") or cited_ground(text) is not None or is_set_as_text
+
+
+def _outranks_title(entry: Block, item: Block) -> bool:
+    """Whether a line is larger than an item's title, or only the line is tagged as a heading."""
+    return entry.size > item.size or ((entry.tag or "").startswith("H") and item.kind != "heading")
 
 
 def describes_application(entry: Block, above: Block) -> bool:

@@ -12,9 +12,10 @@ from agendaparse.grammar.privacy.words import (
 )
 
 _ITEM = r"(?:agenda\s)? (?:item|matter|report|application)"
+_IN_PRIVATE = rf"(?: {IN_PRIVATE} | in \s (?:an?\s)? {PRIVATE_SESSION} | {PUBLIC_EXCLUDED} )"
 _TAKEN_IN_PRIVATE = rf"""
     (?: taken | considered | discussed | heard | held | determined | dealt\swith )
-    \s (?: {IN_PRIVATE} | in \s (?:an?\s)? {PRIVATE_SESSION} | {PUBLIC_EXCLUDED} | (?<=taken\s) in \s committee )
+    \s (?: {_IN_PRIVATE} | (?<=taken\s) in \s committee )
 """
 _END = r"""  # not "in private roads", "in private-sector homes" or "in private (unadopted) roads"
     (?= \s* (?: $ | [.,;)–—] | -\s | \( (?![^()]{1,60}\)\s(?-i:\p{Ll})) )
@@ -27,6 +28,8 @@ _WILL_BE_TAKEN = rf"""
 _SAYS_HOW_TAKEN = regex.compile(
     rf"""
       (?: ^(?:nb\s)? | [.,:(] \s* | \s[–—-]\s ) {_WILL_BE_TAKEN}           # To be taken in private
+    | ^ for \s (?:consideration|discussion|decision) \s {_IN_PRIVATE} {_END}  # For discussion in private
+    | \b will \s (?:consider|discuss|hear|take) \s this \s {_ITEM} \s {_IN_PRIVATE} {_END}
     | ^ to \s (?:consider|discuss|receive|hear)                            # To consider the lease in closed session
       (?: \s (?:an?|the|this) (?: \s (?! \w+(?:ed|ing)\b | taken | held | made | items | rest | next ) \w+ ){{1,6}} )?
       ,? \s in \s (?:{PRIVATE_SESSION}|private|camera) {_END}
