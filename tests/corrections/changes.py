@@ -33,11 +33,16 @@ def corrected(pack, path, value):
     """Correct one field, as the review page would."""
     result = pack.model_dump(mode="json")
     record = value_at(result, split_path(path)[0])
+    return _changed(pack, record, "correct", path, value=value, read=value_at(result, steps_of(path)))
+
+
+def deleted(pack, path):
+    """Delete one record, as the review page would."""
+    return _changed(pack, value_at(pack.model_dump(mode="json"), steps_of(path)), "strike", path)
+
+
+def _changed(pack, record, action, path, **values):
     saved = {name: field for name, field in record.items() if isinstance(field, str) or name in ("columns", "person")}
-    made = change(
-        "correct", path, record=saved, where=record["where"], within=(), value=value,
-        read=value_at(result, steps_of(path)),
-    )  # fmt: skip
-    after = correct(pack, [made])
+    after = correct(pack, [change(action, path, record=saved, where=record["where"], within=(), **values)])
     assert not [code for code in codes(after) if code.startswith("correction-")]
     return after

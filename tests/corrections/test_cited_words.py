@@ -10,7 +10,7 @@ from agendaparse import models as m
 from agendaparse.corrections import correct
 from agendaparse.corrections.full_text.header import corrected_entries
 from agendaparse.corrections.full_text.misreadings import missing_words, replaced, replacements_in
-from tests.corrections.changes import change, corrected
+from tests.corrections.changes import PAPER, change, corrected, deleted
 from tests.split import joining
 
 FORMATS = [joining.pdf, joining.word, joining.markdown]
@@ -107,6 +107,7 @@ def test_a_sentence_that_two_records_may_cite_stays_and_has_a_note():
         ("items[1].resolutions[0].text", f"{CLAUSES} (c) the ferry be sold.", "text: … (c) the ferry be sold."),
         ("items[0].motions[0].outcome", "lost", "outcome: lost"),
         ("items[0].motions[0].proposer", {"name": "Elm"}, "proposer: Elm"),
+        ("items[0].motions[0].seconder", None, "seconder: none"),
         ("attendance[2].status", "apologies", "Oak, status: apologies"),
         ("date", "2035-04-03", "date: 3 April 2035"),
     ],
@@ -153,10 +154,71 @@ def test_no_note_puts_the_words_of_a_private_minute_on_a_public_block():
     (minutes,) = pack.minutes
     items = [item.model_copy(update={"exempt": True}) for item in minutes.items]
     pack = pack.model_copy(update={"minutes": (minutes.model_copy(update={"items": tuple(items)}),)})
-    added = change("add", "minutes[0].items", record={"date": "2035-04-02"}, value={"title": "Grievance"})
-    assert (
-        notes(correct(pack, [added])) == notes(corrected(pack, "minutes[0].items[0].motions[0].outcome", "lost")) == []
+    assert notes(corrected(pack, "minutes[0].items[0].motions[0].outcome", "lost")) == []
+    assert notes(deleted(pack, "minutes[0].items[0].motions[0]")) == []
+
+
+def test_no_note_puts_the_words_of_a_private_report_on_a_public_block():
+    pack = parsed(joining.word, REPORT)
+    pack = pack.model_copy(update={"reports": (pack.reports[0].model_copy(update={"in_exempt_section": True}),)})
+    assert notes(corrected(pack, "reports[0].author", "Ann Ash")) == []
+
+
+def test_a_decision_that_is_added_to_a_partly_private_minute_is_noted_in_the_private_part():
+    pack = parsed(joining.word, MINUTES)
+    blocks = [block.model_copy(update={"exempt": "seconded" in block.text}) for block in pack.sections[0].blocks]
+    pack = pack.model_copy(update={"sections": (pack.sections[0].model_copy(update={"blocks": tuple(blocks)}),)})
+    minute = {"number": "1", "title": "Harbour Plan"}
+    added = change("add", "minutes[0].items[0].resolutions", record=minute, value={"text": "to sue Mr Fir"}, read=[])
+    assert [word for word, _ in notes(correct(pack, [added]))] == ["let."]
+
+
+@pytest.mark.parametrize(
+    ("minute", "expected"),
+    [
+        ({"number": "4", "title": "Grievance"}, [("Oak", "[Correction: minute added: 4]")]),
+        ({"title": "Grievance"}, [("Oak", "[Correction: minute added]")]),
+        ({"title": "The dues be reviewed"}, []),
+    ],
+)
+def test_an_added_minute_that_is_not_printed_is_noted_without_its_words(minute, expected):
+    added = change("add", "minutes[0].items", record={"date": "2035-04-02"}, value=minute)
+    assert notes(correct(parsed(joining.word, MINUTES), [added])) == expected
+
+
+@pytest.mark.parametrize(
+    ("title", "expected"), [("The lamps", ["[Correction: added to agenda: The lamps]"]), ("Village Hall", [])]
+)
+def test_an_added_agenda_item_is_noted_unless_it_is_printed(title, expected):
+    result = correct(agendaparse.parse(PAPER), [change("add", "agenda", value={"title": title})])
+    assert (len(result.agenda), [note for _, note in notes(result)]) == (3, expected)
+
+
+@pytest.mark.parametrize("write", FORMATS)
+@pytest.mark.parametrize(
+    ("path", "word", "note"),
+    [
+        ("attendance[1]", "Oak", "attendance: Elm"),
+        ("items[0].motions[0]", "let.", "motions: that the pier be let."),
+        ("items[1].resolutions[0]", "May.", "resolutions: that: (a) the fees rise by £2; and …"),
+        ("items[1]", "Fees", "items: Fees"),
+    ],
+)
+def test_a_deleted_record_stays_in_the_text_and_has_a_note(write, path, word, note):
+    before = parsed(write, MINUTES)
+    after = deleted(before, f"minutes[0].{path}")
+    assert (after.sections[0].text, notes(after)) == (
+        before.sections[0].text,
+        [(word, f"[Correction: deleted from {note}]")],
     )
+
+
+@pytest.mark.parametrize("write", FORMATS)
+def test_a_minute_has_its_own_notes_until_it_is_edited(write):
+    pack = corrected(parsed(write, MINUTES), "minutes[0].items[0].motions[0].outcome", "lost")
+    for (minutes,) in (pack.minutes, m.AgendaPack.from_json(pack.to_json()).minutes):
+        parts = (minutes, *minutes.items, minutes.items[0].model_copy(update={"motions": ()}))
+        assert [part.to_markdown().count("outcome: lost") for part in parts] == [1, 1, 0, 0, 0]
 
 
 @pytest.mark.parametrize(
@@ -164,8 +226,9 @@ def test_no_note_puts_the_words_of_a_private_minute_on_a_public_block():
     [
         ("that the pier be let. The lamps are lit.", "that the pier be let.", ""),
         ("that the pier be let.", "that the pier be let. The lamps are lit.", ""),
-        ("that the pier be let.", "that the pier not be let.", "… the pier not be let …"),
+        ("that the pier be let.", "that the pier not be let.", "… the pier not be let."),
         ("the pier", "the old quay", "the old quay"),
+        ("the pier dues 2035/36", "the pier dues 2035/36 again", "… 2035/36 again"),
     ],
 )
 def test_a_note_has_only_what_the_text_lacks(read, value, expected):

@@ -30,6 +30,7 @@ _FUNCTIONS: Final = {
     "renew_origins": ("agendaparse.models.context.origins", "renew_origins"),
     "wording_source": ("agendaparse.matching.substantive", "wording_source"),
     "chunks": ("agendaparse.exporters.full_text.chunks", "chunks_of"),
+    "minute_notes": ("agendaparse.exporters.full_text.passages", "notes_by_minute"),
     "figures": ("agendaparse.archive.pack_methods", "figures"),
     "search": ("agendaparse.archive.pack_methods", "search"),
     "export": ("agendaparse.archive.pack_methods", "export"),

@@ -48,7 +48,7 @@ def is_internal(name: str) -> bool:
 @cache
 def fields_of(kind: type) -> tuple[Column, ...]:
     """A column for each field, apart from evidence, words that were corrected, and what a dataclass's `repr` hides."""
-    hidden = {"where", "citation", "uncorrected_text"}
+    hidden = {"where", "citation", "uncorrected_text", "correction_note"}
     if dataclasses.is_dataclass(kind):
         hidden |= {field.name for field in dataclasses.fields(kind) if not field.repr}
     types = field_types(kind)

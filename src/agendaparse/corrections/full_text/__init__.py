@@ -7,7 +7,7 @@ it to "£472", those copies follow. Other facts do not, because the review page 
 2. `tables` finds the corrected cells among them, and `misreadings` the corrected words. `header` has a report's
    own copy of its title block.
 3. All are found in the text as parsed, and then written together.
-4. `notes` puts a note on a block if the corrected value is still not there.
+4. `notes` puts a note on a block if the corrected value is still not there, or its record is deleted.
 5. `blocks` keeps the parsed text of each changed block, and moves its page breaks.
 
 The colours of a block stay as parsed, because an archive knows a second download of a file by them too.
@@ -21,7 +21,14 @@ from agendaparse.corrections.comparison import Comparison
 from agendaparse.corrections.find import Found, Json, Steps, is_as_printed, value_at
 from agendaparse.corrections.full_text.header import corrected_entries, plain_answer
 from agendaparse.corrections.full_text.misreadings import Replacement, is_printed, repeats, replaced, replacements_in
-from agendaparse.corrections.full_text.notes import Claim, add_note, claims_of_addition, claims_of_field
+from agendaparse.corrections.full_text.notes import (
+    Claim,
+    add_note,
+    claim_of_deletion,
+    claims_of_addition,
+    claims_of_field,
+    claims_of_minute,
+)
 from agendaparse.corrections.full_text.places import Places, cites_own_words, texts_in, texts_of
 from agendaparse.corrections.full_text.tables import find_row, table_values
 from agendaparse.models import AgendaPack
@@ -31,6 +38,7 @@ _TITLES: Final = ("title", "heading")
 _HEADINGS: Final = (*_TITLES, "number", "label", "ref", "reference")  # which are printed first in their record
 _TABLE_FIELDS: Final = ("columns", "rows")
 _MAPS: Final = ("cells", "header", "ratings", "summary")
+_LISTS_OF_FRONT: Final = ("agenda", "membership")
 
 
 def correct_full_text(pack: AgendaPack, result: Json, comparisons: Sequence[Comparison]) -> None:
@@ -43,12 +51,15 @@ def correct_full_text(pack: AgendaPack, result: Json, comparisons: Sequence[Comp
     """
     changes = _TextChanges(pack, result)
     for comparison in comparisons:
-        if comparison.found is None or not comparison.found.steps:
-            continue  # a whole meeting, paper or agenda item is added, which has no blocks of its own
+        found = comparison.found
+        if found is None or not (found.steps or comparison.change.path in _LISTS_OF_FRONT):
+            continue  # a whole meeting or paper is added, which has no blocks of its own
         if comparison.change.action == "correct":
-            changes.follow(comparison.found, comparison.field, comparison.value)
+            changes.follow(found, comparison.field, comparison.value)
         elif comparison.change.action == "add":
-            changes.note_addition(comparison.found, str(comparison.field[0]), comparison.value)
+            changes.note_addition(found, str(comparison.field[0]), comparison.value)
+        else:
+            changes.note_deletion(found)
     targets = {comparison.target for comparison in comparisons}
     for steps, value in changes.values().items():
         if targets.isdisjoint(steps[: end + 1] for end in range(len(steps))):
@@ -85,23 +96,43 @@ class _TextChanges:
                     self._follow_row(found, blocks, [value[own] for own in read], name, read[key], _text_of(new))
                 elif name == "header":
                     self._replace(found, blocks, name, read[key], _text_of(new))
-                self._claim(found, blocks, (key,), read[key], new)
+                if new or name != "cells":  # an emptied cell is emptied in its table
+                    self._claim(found, blocks, (key,), read[key], new)
         else:
             is_replaced = self._follow_field(found, blocks, name, read, value)
             if isinstance(value, str | list) or not is_replaced:  # only a part of a text may have been found
                 self._claim(found, blocks, field, read, value)
 
-    def note_addition(self, parent: Found, name: str, record: Any) -> None:
-        """Note a record that is added to a list of another."""
-        blocks = self._places.blocks_of_field(parent, name) if name == "attendance" else self._places.blocks_of(parent)
-        self.claims += claims_of_addition(self._as_private_as(parent, blocks), name, record)
+    def note_addition(self, parent: Found, name: str, record: Json) -> None:
+        """Note a record that is added to a list of another. It may be private if any text at its place is."""
+        if parent.steps[:1] == ("minutes",) and name == "items":
+            heading = self._places.blocks_of_field(parent, name)
+            self.claims += claims_of_minute(heading, self._places.blocks_of_minutes(parent), record)
+            return
+        added = Found(parent.steps, record)
+        if added.is_positioned:
+            blocks = self._places.blocks_of(added)
+        elif name == "attendance":
+            blocks = self._places.blocks_of_field(parent, name)
+        else:
+            blocks = self._places.blocks_of(parent)
+        private = [block for block in blocks if block.record["exempt"]]
+        self.claims += claims_of_addition(private or self._as_private_as(parent, blocks), name, record)
+
+    def note_deletion(self, found: Found) -> None:
+        """Note a deleted record where it is printed or, for a paper or a minute, at its title."""
+        blocks = self._places.blocks_of_field(found, "title")
+        self.claims.append(claim_of_deletion(self._as_private_as(found, blocks), found))
 
     def _claim(self, found: Found, blocks: list[Found], field: Steps, read: Any, value: Any) -> None:
         self.claims += claims_of_field(self._as_private_as(found, blocks), found, field, read, value)
 
     def _as_private_as(self, found: Found, blocks: list[Found]) -> list[Found]:
-        """The blocks that may have a note about a record. A private minute's words do not go on a public block."""
-        is_private = found.steps[0] == "minutes" and value_at(self._result, (*found.steps[:4], "exempt"))
+        """The blocks that may have a note about a record. Private words do not go on a public block."""
+        flags = [(*found.steps[:2], "in_exempt_section")]
+        if found.steps[:1] == ("minutes",):
+            flags += [(*found.steps[:4], "exempt"), (*found.steps, "exempt")]
+        is_private = any(value_at(self._result, flag) for flag in flags)
         return [block for block in blocks if block.record["exempt"] or not is_private]
 
     def _follow_table(self, found: Found, blocks: list[Found], name: str, value: Any) -> None:

@@ -126,8 +126,8 @@ def missing_words(texts: Iterable[str], read: str, value: str) -> str:
         return ""
     if len(new.keys) < MIN_MATCHED_TOKENS:
         return value
-    start = min(token.start for token in missing)
-    end = max(token.end for token in missing)
+    start = value.rfind(" ", 0, min(token.start for token in missing)) + 1  # "2035/36" is several tokens
+    end = f"{value} ".index(" ", max(token.end for token in missing))
     return f"{'… ' if start else ''}{value[start:end]}{' …' if end < len(value) else ''}"
 
 

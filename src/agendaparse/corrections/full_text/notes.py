@@ -1,23 +1,25 @@
 """Note a corrected value at its place in the running text, if the text does not have it.
 
-A vote that is corrected to "lost", or a clause that is typed in, replaces no printed words. Without a note, Markdown
-and chunks would contradict the record.
+A vote that is corrected to "lost", a clause that is typed in, or a deletion replaces no printed words. Without a note,
+Markdown and chunks would contradict the records.
 """
 
 import re
 from collections.abc import Iterator, Sequence
+from itertools import takewhile
 from typing import Any, Final, NamedTuple
 
 from agendaparse.corrections.added import main_words
 from agendaparse.corrections.cells import cells_in
-from agendaparse.corrections.find import Found, Steps, is_as_printed, is_empty, is_provenance, words_of
-from agendaparse.corrections.full_text.misreadings import missing_words
+from agendaparse.corrections.find import Found, Json, Steps, is_as_printed, is_empty, is_provenance, words_of
+from agendaparse.corrections.full_text.misreadings import is_printed, missing_words
 from agendaparse.corrections.full_text.places import texts_of
 from agendaparse.corrections.papers import paper_of
 from agendaparse.grammar.dates import parse_date
 
 MAX_SUBJECT_WORDS: Final = 5  # of a name or title that says whose value it is
 LAST_WORDS: Final = 8  # of a record, by which the block that it ends in is known
+MAX_QUOTED_WORDS: Final = 8  # of a deleted record
 
 _ISO_DATE: Final = re.compile(r"\d{4}-\d\d-\d\d")
 _NOT_PRINTED: Final = frozenset({"agenda_item", "colours", "pages", "report", "status_source"})  # links and styles
@@ -44,11 +46,11 @@ class Claim(NamedTuple):
 
 
 def claims_of_field(blocks: Sequence[Found], found: Found, field: Steps, read: Any, value: Any) -> Iterator[Claim]:
-    """Yield the claim of a corrected field, unless it is emptied or is not something that a paper says."""
+    """Yield the claim of a corrected field, unless it is not something that a paper says."""
     name = str(field[-1])
     old = _in_words(read)
     new = _in_words(value)
-    if is_provenance(name) or name in _NOT_PRINTED or not new or new == old:
+    if is_provenance(name) or name in _NOT_PRINTED or new == old:
         return
     subject = main_words(found.record)
     label = " ".join(map(str, field)).replace("_", " ")
@@ -57,23 +59,40 @@ def claims_of_field(blocks: Sequence[Found], found: Found, field: Steps, read: A
         label = f"{subject}, {label}"
     is_wording = isinstance(value, str | list) and is_as_printed(name)
     near = old if is_wording and old else f"{subject} {label}"
-    yield Claim(blocks, label, old, new, near, is_wording)
+    yield Claim(blocks, label, old, new or "none", near, is_wording and bool(new))
 
 
-def claims_of_addition(blocks: Sequence[Found], name: str, record: Any) -> Iterator[Claim]:
-    """Yield the claim of a record that is added to the list `name` of a paper or an item.
-
-    An added clause also corrects its whole text. A whole minute may be private, and has no block that says so.
-    """
-    if name not in ("clauses", "items") and isinstance(record, dict) and not record.get("exempt"):
+def claims_of_addition(blocks: Sequence[Found], name: str, record: Json) -> Iterator[Claim]:
+    """Yield the claim of a record that is added to the list `name`. An added clause also corrects its whole text."""
+    if name != "clauses" and not record.get("exempt"):
         yield Claim(blocks, f"added to {name.replace('_', ' ')}", "", str(main_words(record)), near="")
+
+
+def claims_of_minute(heading: Sequence[Found], blocks: Sequence[Found], minute: Json) -> Iterator[Claim]:
+    """Yield the claim of an added minute whose title is not in the `blocks` of its paper, for the paper's `heading`.
+
+    It has only the number, because the minute may be private and has no block that says so.
+    """
+    title = minute.get("title")
+    if not (title and is_printed(title, texts_of(blocks).values())):
+        yield Claim(heading, "minute added", "", minute.get("number") or "", near="", is_wording=False)
+
+
+def claim_of_deletion(blocks: Sequence[Found], found: Found) -> Claim:
+    """The claim of a deleted record, whose words stay in the text."""
+    names = list(takewhile(lambda step: isinstance(step, str), reversed(found.steps[:-1])))
+    label = " ".join(map(str, reversed(names))).replace("_", " ")
+    subject = main_words(found.record)
+    words = subject.split()
+    opening = " ".join([*words[:MAX_QUOTED_WORDS], "…"] if len(words) > MAX_QUOTED_WORDS else words)
+    return Claim(blocks, f"deleted from {label}", subject, opening, near=subject, is_wording=False)
 
 
 def add_note(claim: Claim) -> None:
     """Note a claim on the block that its record ends in, unless the blocks have the value now."""
     texts = texts_of(claim.blocks).values()
     words = missing_words(texts, claim.read, claim.value) if claim.is_wording else claim.value
-    if not (words and claim.blocks):
+    if not claim.blocks or (claim.is_wording and not words):
         return
     last_words = set(list(words_of(claim.near))[-LAST_WORDS:])
 
@@ -81,7 +100,7 @@ def add_note(claim: Claim) -> None:
         return len(last_words.intersection(words_of(list(texts_of([block]).values()))))
 
     block = max(reversed(claim.blocks), key=shared_words).record
-    note = f"[Correction: {claim.label}: {words}]"
+    note = f"[Correction: {claim.label}: {words}]" if words else f"[Correction: {claim.label}]"
     block["correction_note"] = " ".join(filter(None, (block["correction_note"], note)))
 
 

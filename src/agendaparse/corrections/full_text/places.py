@@ -53,6 +53,10 @@ class Places:
                 return _above(self.blocks_of(found), [paragraph for part in parts for paragraph in part["paragraphs"]])
         return self.blocks_of(found)
 
+    def blocks_of_minutes(self, found: Found) -> list[Found]:
+        """All the blocks of a set of minutes."""
+        return self._blocks_in([self._sections.section_of(self._pack.minutes[int(found.steps[1])])])
+
     def copies_of(self, found: Found) -> Iterator[dict[Steps, str]]:
         """Yield the texts of each other part of the result that repeats the running text at a record's place."""
         match found.steps:
@@ -93,7 +97,7 @@ class Places:
                 return self._blocks_in([self._sections.section_of(report), *self._sections.appendices_of(report)])
             case ("agenda", int(item), *_) if front:
                 return self._blocks_of_item(front[0], pack.agenda, item)
-            case ("meeting" | "membership", *_):
+            case () | ("meeting" | "membership", *_):
                 return self._blocks_in(front)
         return self._blocks_in(pack.sections)
 

@@ -79,6 +79,22 @@ def passages_of(pack: AgendaPack) -> Iterator[Passage]:
         yield from (passage for passage in passages if passage.blocks)
 
 
+def notes_by_minute(pack: AgendaPack) -> dict[int, list[str]]:
+    """The notes of corrections in the text of each minute, by the identity of the minute."""
+    minutes = {
+        f"minutes/{paper}/items/{index}": item
+        for paper, own in enumerate(pack.minutes)
+        for index, item in enumerate(own.items)
+    }
+    return group_pairs(
+        (id(minutes[passage.record]), block.correction_note)
+        for passage in passages_of(pack)
+        if passage.record in minutes
+        for block in passage.blocks
+        if block.correction_note
+    )
+
+
 def evidence_of_rows(block: SectionBlock, first: int, end: int) -> tuple[Where, ...]:
     """Return the evidence of a table block for the rows from `first` up to, but not including, `end`."""
     if numbers := [number for lines in block.row_lines[first:end] for number in lines]:

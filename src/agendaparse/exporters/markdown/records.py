@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from agendaparse.exporters.markdown import syntax as md
 from agendaparse.grammar.text import letters_of
 from agendaparse.models import AgendaItem, Attendance, MinuteItem, Minutes, RagRow, RagTable, Resolution, WorkPlan
+from agendaparse.models.context.parents import origin_of
 from agendaparse.models.prose import with_number
 
 
@@ -67,6 +68,7 @@ def minute_blocks(item: MinuteItem, depth: int = 1) -> Iterator[str]:
         details = [action.text, action.owner, action.due]
         if missing := [text for text in details if text and letters_of(text) not in printed]:
             yield md.labelled("Action:", "; ".join(missing))
+    yield from map(md.note, origin_of(item).correction_notes)
 
 
 def _is_printed(resolution: Resolution, title: str, body: str) -> bool:

@@ -36,7 +36,7 @@ def section_blocks(section: Section, depth: int = 1) -> Iterator[str]:
     title = first.text if starts_with_title else section.kind.replace("_", " ").capitalize()
     yield md.heading(f"Item {section.agenda_item}: {title}" if section.agenda_item else title, depth)
     if starts_with_title:
-        yield _note(first)
+        yield md.note(first.correction_note)
     yield from _body(section.blocks[starts_with_title:], depth)
 
 
@@ -85,11 +85,7 @@ def _body(blocks: Sequence[SectionBlock], depth: int) -> Iterator[str]:
                 yield md.heading(block.full_text, depth + len(open_levels))
             else:
                 yield md.labelled(block.label, block.text)
-            yield _note(block)
-
-
-def _note(block: SectionBlock) -> str:
-    return f"*{md.inline(block.correction_note)}*" if block.correction_note else ""
+            yield md.note(block.correction_note)
 
 
 def _is_list_item(block: SectionBlock) -> bool:
@@ -109,7 +105,8 @@ def _list(blocks: Sequence[SectionBlock]) -> str:
         indent = stack[-1].indent if stack else 0
         marker, content = _marker(block, sibling)
         same_list = sibling is not None and sibling.marker[-1] == marker[-1]
-        text += ("\n" if same_list else "\n\n") + f"{' ' * indent}{marker} {content} {_note(block)}".rstrip()
+        note = md.note(block.correction_note)
+        text += ("\n" if same_list else "\n\n") + f"{' ' * indent}{marker} {content} {note}".rstrip()
         stack.append(_OpenItem(level, marker, indent + len(marker) + 1))
     return text.lstrip("\n")
 

@@ -63,6 +63,11 @@ def paragraph(text: str) -> str:
     return _BLOCK_START.sub(lambda m: f"\\{m['mark']}" if m["mark"] else f"{m['number']}\\{m['stop']}", escaped)
 
 
+def note(text: str | None) -> str:
+    """A remark that is not the paper's own, in italics."""
+    return f"*{inline(text)}*" if text else ""
+
+
 def labelled(label: str | None, text: str) -> str:
     """A paragraph after its printed number, which is set in bold."""
     return f"**{inline(label)}** {inline(text)}".rstrip() if label else paragraph(text)

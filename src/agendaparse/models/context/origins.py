@@ -119,6 +119,7 @@ def pass_on_origins(pack: AgendaPack) -> None:
         return _for_paper(paper, later if has_later_pack and _is_in_later_pack(paper, sections) else own)
 
     mentions = mentions_by_record(pack, origin_of_paper)
+    notes = deferred("minute_notes")(pack) if _has_correction_notes(pack) else {}
     rag_tables = group_by(_records(pack, "rag_tables"), lambda table: table.report)
     pictures = [place for found in diagnostics if found.code == "picture-not-read" for place in found.where]
     for name in _LISTS_OF_PACK:
@@ -130,7 +131,7 @@ def pass_on_origins(pack: AgendaPack) -> None:
             paper = None
             if has_sections and isinstance(record, Minutes | Report) and (section := sections.section_of(record)):
                 paper = PaperText(section.blocks or ())
-            placed.append(_with_origin(record, origin, paper, mentions))
+            placed.append(_with_origin(record, origin, paper, mentions, notes))
             if isinstance(record, Report):
                 placed[-1] = _with_layout(placed[-1], paper, rag_tables[record.title], pictures)
         _set_if_changed(pack, name, placed)
@@ -160,6 +161,11 @@ def _is_on_pages_of(place: Where, report: Report) -> bool:
     return bool(pages and place.page and min(pages) <= place.page <= max(pages))
 
 
+def _has_correction_notes(pack: AgendaPack) -> bool:
+    blocks = (block for section in _records(pack, "sections") for block in section.blocks or ())
+    return any(getattr(block, "correction_note", None) for block in blocks)
+
+
 def _has_exempt_text(pack: AgendaPack) -> bool:
     papers = (paper for name in ("minutes", "reports", "rag_tables", "work_plans") for paper in _records(pack, name))
     items = (item for minutes in _records(pack, "minutes") for item in _records(minutes, "items"))
@@ -176,7 +182,7 @@ def _is_exempt(record: object) -> bool:
 
 def renew_origins(record: WithParent) -> None:
     """Make the origins in a new, edited copy of a record agree with its values."""
-    origin = origin_of(record)._replace(mentions=())  # the edit may have removed a name
+    origin = origin_of(record)._replace(mentions=(), correction_notes=())  # the edit may have removed their words
     if isinstance(record, Minutes):  # items may have been removed or reordered
         of_items = [origin_of(item).diagnostics for item in _records(record, "items")]
         diagnostics = tuple(found for index, own in enumerate(of_items) for found in in_item(index, own))
@@ -258,14 +264,20 @@ def _for_paper(paper: object, origin: Origin) -> Origin:
 
 
 def _with_origin[R: WithParent](
-    record: R, origin: Origin, paper: PaperText | None = None, mentions: Mapping[int, Mentions] = {}
+    record: R,
+    origin: Origin,
+    paper: PaperText | None = None,
+    mentions: Mapping[int, Mentions] = {},
+    notes: Mapping[int, Sequence[str]] = {},
 ) -> R:
     """Give a record and those in it an origin. One that has another is copied, so that its pack is not changed."""
     own = origin_of(record)
     if own.minute != origin.minute:  # a minute gives that to its records itself
         origin = origin._replace(minute=own.minute)
     placed = origin._replace(mentions=mentions[id(record)]) if id(record) in mentions else origin
-    lists = _placed_lists(record, origin, paper, mentions)
+    if id(record) in notes:
+        placed = placed._replace(correction_notes=tuple(notes[id(record)]))
+    lists = _placed_lists(record, origin, paper, mentions, notes)
     if own.is_in_pack and (own != placed or lists):
         record = record.model_copy()
     vars(set_origin(record, placed)).update(lists)
@@ -284,7 +296,11 @@ def _with_origin[R: WithParent](
 
 
 def _placed_lists(
-    record: WithParent, origin: Origin, paper: PaperText | None, mentions: Mapping[int, Mentions]
+    record: WithParent,
+    origin: Origin,
+    paper: PaperText | None,
+    mentions: Mapping[int, Mentions],
+    notes: Mapping[int, Sequence[str]],
 ) -> dict[str, RecordTuple[Any]]:
     """Give the records in the lists of another their origins, and return the lists in which one was copied."""
     lists = {}
@@ -293,7 +309,7 @@ def _placed_lists(
         if vars(record)[name] and (children := _records(record, name)):
             inner = inner or _inside(record, origin)
             origins = _for_children(inner, name, len(children))
-            placed = list(map(_with_origin, children, origins, repeat(paper), repeat(mentions)))
+            placed = list(map(_with_origin, children, origins, repeat(paper), repeat(mentions), repeat(notes)))
             if not all(map(is_, placed, children, strict=False)):
                 lists[name] = RecordTuple(placed)
     return lists

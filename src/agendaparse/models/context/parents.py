@@ -2,7 +2,8 @@
 
 This is not a field: it is not stored or compared. A minute and a pack pass it on whenever they are built, so the
 results of any version have it. A record may outlive its pack, so it holds no other text than headings, warnings,
-namesakes, the wording of the motion that it is or that it is a vote on, and the RAG tables that a report prints.
+namesakes, the wording of the motion that it is or that it is a vote on, the notes of a minute's corrections, and the
+RAG tables that a report prints.
 """
 
 from __future__ import annotations
@@ -91,6 +92,7 @@ class Origin(NamedTuple):
         mentions: For a record that names people, those of each surname that its pack spells in several ways.
         is_exempt: Whether the record around it is exempt, even in part. For a diagnostic, whether any of its pack is.
         from_picture: Whether OCR read the table around it from a picture.
+        correction_notes: For a minute, the `correction_note` of each of its blocks that has one.
     """
 
     sha256: str | None = None
@@ -111,6 +113,7 @@ class Origin(NamedTuple):
     mentions: Mentions = ()
     is_exempt: bool = False
     from_picture: bool = False
+    correction_notes: tuple[str, ...] = ()
 
     @property
     def is_in_pack(self) -> bool:
