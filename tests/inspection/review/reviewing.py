@@ -46,6 +46,9 @@ PACK = AgendaPack.model_validate(
 )
 MOTION = "minutes[0].items[0].motions[0]"
 COUNT = f"{MOTION}.vote.ayes.count"
+REVEAL = """const fact = reveal(parsePath(arguments[0]));
+(fact.querySelector("summary") ?? fact).scrollIntoView({ block: "center", inline: "center" });
+"""
 
 
 def html(lines):
@@ -54,7 +57,7 @@ def html(lines):
 
 
 class Reviewer:
-    """Uses the page with real keys and clicks. A script only unfolds the way to a fact."""
+    """Uses the page with real keys and clicks. A script only presses Correct, and unfolds the way to a fact."""
 
     def __init__(self, browser, downloads, folder):
         self.browser, self.downloads, self.folder = browser, downloads, folder
@@ -83,9 +86,15 @@ class Reviewer:
             self.browser.switch_to.window(first)
 
     def _start(self, *, correcting):
-        wait_for(lambda: self.find_all("body[aria-busy=false]"))
-        if correcting:
-            self.find("#edit").click()
+        """Wait for the page. A script presses Correct, because a click is slow and some tests make their own."""
+        script = """const isReady = document.body.ariaBusy === "false";
+            const button = document.getElementById("edit");
+            if (isReady && arguments[0]) {
+              button.focus();
+              button.click();
+            }
+            return isReady;"""
+        wait_for(lambda: self.browser.execute_script(script, correcting))
 
     def find(self, selector):
         return self.browser.find_element("css selector", selector)
@@ -94,19 +103,15 @@ class Reviewer:
         return self.browser.find_elements("css selector", selector)
 
     def fact(self, path):
-        script = """const fact = reveal(parsePath(arguments[0]));
-            (fact.querySelector("summary") ?? fact).scrollIntoView({ block: "center", inline: "center" });
-            return fact;"""
-        return self.browser.execute_script(script, path)
+        return self.browser.execute_script(REVEAL + "return fact;", path)
 
     def heading(self, path):
         return self.fact(path).find_element("css selector", "summary")
 
     def control(self, path):
-        fact = self.fact(path)
-        if fact.tag_name in ("td", "th"):
-            return fact
-        return fact.find_element("css selector", "input, textarea, select, [contenteditable]")
+        script = """if (fact.matches("td, th")) return fact;
+            return fact.querySelector("input, textarea, select, [contenteditable]");"""
+        return self.browser.execute_script(REVEAL + script, path)
 
     def problem(self, path):
         return self.fact(path).find_element("css selector", ".problem").text
