@@ -140,6 +140,39 @@ def test_a_page_does_not_repeat_a_word_that_only_an_exempt_figure_has(archive):
     assert "bid" not in archive.figures("bid OR grants").to_html().partition("</title>")[0]
 
 
+def test_exempt_words_do_not_find_a_public_printing_of_their_sum(tmp_path):
+    text = minutes(("Budget", "Sundries are £751,200 in 2031/32."), ("Pier (Exempt)", "Oakleigh bid £751,200."))
+    for source in (archive_of(tmp_path, {"a.md": text}), agendaparse.parse_text(text)):
+        assert [figure.exempt for figure in source.figures("oakleigh", year="2031/32")] == [True]
+
+
+def test_a_search_does_not_index_figures(tmp_path, monkeypatch):
+    archive = archive_of(tmp_path, {"a.md": minutes(("Pier", "Mooring dues are £7."))})
+    monkeypatch.delattr(StoredPapers, "load_alone")
+    assert archive.search("dues")
+
+
+def test_a_removed_paper_leaves_no_word_in_the_index(tmp_path):
+    papers = tmp_path / "papers"
+    papers.mkdir()
+    (papers / "a.md").write_text(minutes(("Pier (Exempt)", "Oakleigh bid £750,000.")), "utf-8")
+    (papers / "b.md").write_text(minutes(("Pier", "Mooring dues are £8."), date="9 July 2030"), "utf-8")
+    folder = tmp_path / "archive"
+
+    def is_in_cache():
+        return any(b"oakleigh" in path.read_bytes().lower() for path in folder.glob("cache/*"))
+
+    agendaparse.run_batch(papers, folder, workers=1, progress=False)
+    with agendaparse.open_archive(folder) as archive:
+        assert archive.figures("oakleigh")
+    assert is_in_cache()
+    agendaparse.remove_papers(folder, "a.md")
+    assert not is_in_cache()
+    with agendaparse.open_archive(folder) as archive:
+        assert [figure.pounds for figure in archive.figures("oakleigh OR dues")] == [8]
+    assert not is_in_cache()
+
+
 def test_a_report_that_was_published_again_gives_its_figures_once(tmp_path):
     report = (
         "# Quarley Borough Council\n\nReport to: Cabinet\n\nDate: 4 June 2030\n\nTitle: Harbour Dues\n\n"

@@ -99,7 +99,11 @@ class FigureSearch:
     def _candidates(self, parts: Collection[int], missing: int) -> dict[str, list[Candidate[_Indexed]]]:
         """The candidates in some parts, for each pack that has any."""
         by_pack = group_pairs(self._read(parts, missing))
-        return {pack: found for pack, figures in by_pack.items() if (found := self._query.rank(figures, missing))}
+        ranked = {
+            pack: self._query.rank(figures, missing, lambda figure: self._is_exempt(figure.place))
+            for pack, figures in by_pack.items()
+        }
+        return {pack: found for pack, found in ranked.items() if found}
 
     def _read(self, parts: Collection[int], missing: int) -> Iterator[tuple[str, tuple[Wording, _Indexed]]]:
         """The figures that have enough of the terms, each with its pack."""
@@ -142,18 +146,22 @@ class FigureSearch:
             if any(_is_in(candidate.figure, text) for text in texts.get(pack, ())):
                 yield candidate
 
+    def _is_exempt(self, place: _Place) -> bool:
+        """Whether a place is exempt. A flag from another file can change, so it is not indexed."""
+        section = f"{self._item(place.part).pack[:ID_HASH_CHARS]}/sections/{place.section}"
+        return bool(place.exempt) or self._exempt.has(section)
+
     def _fields_of_place(self, place: _Place) -> dict[str, Any]:
-        """The fields that the figures of a place share. A flag from another file can change, so it is not indexed."""
+        """The fields that the figures of a place share."""
         item = self._item(place.part)
         where = EVIDENCE.validate_json(place.evidence)
         files = {item.pack: reprinted_file(item.reprint)} if item.reprint else self._scope.files
-        section = f"{item.pack[:ID_HASH_CHARS]}/sections/{place.section}"
         return {
             "title": place.title,
             "council": item.council or None,
             "committee": item.committee or None,
             "date": dt.date.fromisoformat(item.date) if item.date else None,
-            "exempt": bool(place.exempt) or self._exempt.has(section),
+            "exempt": self._is_exempt(place),
             "from_picture": bool(place.from_picture),
             "citation": citation(place_columns(where) | {"pack": item.pack}, files),
             "where": where,

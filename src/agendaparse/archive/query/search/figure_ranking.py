@@ -136,10 +136,13 @@ class FigureQuery:
         self._terms_in = cache(self._find_terms)  # the figures of a table or a sentence share most of their words
         self._fit = cache(self._fit_of_words)
 
-    def rank[T](self, figures: Iterable[tuple[Wording, T]], missing: int) -> list[Candidate[T]]:
+    def rank[T](
+        self, figures: Iterable[tuple[Wording, T]], missing: int, is_exempt: Callable[[T], bool]
+    ) -> list[Candidate[T]]:
         """Return those figures of one paper that name no other year, and lack at most `missing` terms, best first.
 
-        A sum may have the words in one place and the year in another. Then the printing with the year is added.
+        A sum may have the words in one place and the year in another. Then the printing with the year is added,
+        unless only exempt text has the words: a public page would then show which sum they are about.
         """
         candidates = []
         dated: dict[float | None, Candidate[T]] = {}
@@ -152,7 +155,8 @@ class FigureQuery:
         ranked: list[Candidate[T]] = []
         by_size = group_by(best_first(candidates), lambda candidate: abs(candidate.wording.amount or 0))
         for size, same in by_size.items():
-            if size in dated and not same[0].has_year and distinct_amount(size):
+            lacks_year = size in dated and not same[0].has_year and distinct_amount(size)
+            if lacks_year and not all(is_exempt(candidate.figure) for candidate in same):
                 same.insert(0, dated[size])
             ranked += _with_support(same)
         return self._without_loose_leaders(best_first(_with_wholes_raised(ranked) if self.unit == "%" else ranked))
