@@ -80,6 +80,12 @@ def test_words_after_the_figure_name_a_numbered_clause():
         ("Dues from 2030/31", "Item|£;Piers|5", None),
         ("Dues over five years, 2030/31", "Item|£;Piers|5", None),
         ("Dues 2030/31", "Item|2030/31|2031/32|Total;Piers|5|5|10", None),
+        ("Halls as at 31 March 2031", "Hall|Value|Initial cost;Quay|5|4", None),
+        ("Year ended 31 March 2031", "Item|2031 £|2030 £000;Piers|5|4", "2029/30"),
+        ("Year ended 31 March 2031", "Item|1 April 2030;Piers|5", None),
+        ("Year ended 31 March 2031", "Item|April 2030;Piers|5", None),
+        ("Year ended 31 March 2031", "Item|Due by 2035;Piers|5", None),
+        ("Year ended 31 December 2031", "Item|2031 £;Piers|5", None),
         ("Dues 2030/31", "Item|New|Current;Piers|5|4", None),
         ("Dues 2030/31", "Item|£;2029/30|4;2030/31|5;Total|9", None),
     ],
@@ -88,9 +94,14 @@ def test_a_cell_has_the_only_year_of_its_caption(caption, table, year):
     assert labelled(table, caption)[-1].years[-1] == year
 
 
-def test_a_group_ends_at_its_total():
-    rows = labelled("Item|£;Income|;Dues|4;Total income|4;Net cost|1;Spending|;Piers|5")
+@pytest.mark.parametrize("total", ["Total income", "Total piers and boats"])
+def test_a_group_ends_at_its_total(total):
+    rows = labelled(f"Item|£;Income|;Dues|4;{total}|4;Net cost|1;Spending|;Piers|5")
     assert [row.group for row in rows] == ["", "Income", "", "", "", "Spending"]
+
+
+def test_a_stray_mark_is_no_heading():
+    assert labelled("Item|£;Income|;Dues|4;²|;Rents|5")[-1].group == "Income"
 
 
 @pytest.mark.parametrize(

@@ -56,6 +56,8 @@ _NAMES_OTHER_THING = regex.compile(  # "at the 2025/26 level", unlike "in the 20
     r"(?irx) (?<! \b (?: in | into | within | for | during ) ) \ the \ (?: \w+ \ \(? )?"
 )
 _OWNS_NEXT = regex.compile(r" (?:of|is|was|will be) ")  # "a tenth of the budget for 2026/27 of £6m"
+_ENDS_ENTRY = regex.compile(r"[,;.)]| (?:and|&) |$")
+_ARTICLE = regex.compile(r"(?ir)\b(?:the|an?) ")
 _LIST_JOINT = regex.compile(r",? and |, ")
 _MARKS = " :,=–-()"
 
@@ -82,6 +84,8 @@ def _bound_years(text: str, mentions: Sequence[Mention], periods: Sequence[Perio
     years: list[str | None] = []
     waiting = list(reversed(periods))
     of_change: Period | None = None  # the year of "In 2026/27 it rises by £1 from £4 to £5"
+    year_starts = {period.start for period in periods}
+    ends_with_year = bool(mentions) and mentions[-1].end + 1 in year_starts  # as in "£1m 26/27 £2m 27/28"
     starts = [0, *(mention.end for mention in mentions)]
     ends = [*(mention.start for mention in mentions[1:]), len(text)]
     for mention, start, end in zip(mentions, starts, ends, strict=False):
@@ -97,7 +101,11 @@ def _bound_years(text: str, mentions: Sequence[Mention], periods: Sequence[Perio
             of_change = None
         if _OLD_VALUE.match(text, 0, mention.start):
             before = None
-        after = waiting.pop() if waiting and _binds_last_sum(text, mention, waiting[-1], end) else None
+        is_bound = bool(waiting) and (
+            _binds_last_sum(text, mention, waiting[-1], end)
+            or _is_straight_after(text, mention, waiting[-1], end if ends_with_year else None)
+        )
+        after = waiting.pop() if is_bound else None
         period = after or before
         years.append(period.year if period and not _OTHER_TIME.search(_clause(text, mention, start, end)) else None)
     return years
@@ -128,6 +136,17 @@ def _binds_last_sum(text: str, mention: Mention, period: Period, next_start: int
     if CLAUSE_END.search(words) or _COMPARISON.search(words) or len(words.split()) > MAX_WORDS_AFTER:
         return False
     return not (words.strip() and _OWNS_NEXT.fullmatch(text, period.end, next_start))
+
+
+def _is_straight_after(text: str, mention: Mention, period: Period, next_start: int | None) -> bool:
+    """Whether a year with no preposition is that of the sum before it: "the £1m 26/27 grant", "£1m 26/27, £2m 27/28".
+
+    `next_start` is that of the next sum, if a list has its years last.
+    """
+    if text[mention.end : period.start] != " ":
+        return False
+    ends_entry = period.end + 1 == next_start or _ENDS_ENTRY.match(text, period.end)
+    return bool(ends_entry or _ARTICLE.match(text, 0, mention.start))
 
 
 def _clause(text: str, mention: Mention, start: int, end: int) -> str:

@@ -42,6 +42,7 @@ _MINUS_ON_LINE_ABOVE = regex.compile(r"(?r)(?<=\(|\b(?:of|by|at|is|to) )[-−] "
 _NEGATIVE = regex.compile(  # "£(0.5)m", "£-300"
     rf"(?i)£(?:\(\d[\d,.]{{0,15}}(?:{SCALE_WORD})?\)|[-−]\d(?:[\d,.]{{0,15}}\d)?)(?:(?:{SCALE_WORD})\b)?"
 )
+_UNIT_BEFORE_YEAR = regex.compile(r"£ 20\d\d/\d\d")  # the header "£ 2030/31 Budget"
 _UNKNOWN_SCALE = regex.compile(r"(?i)(?:b|mm|tn| ?mill?|[- ]?(?:trillion|miliwn|biliwn|mil+ion\w+))\b")
 _PERCENTAGE = regex.compile(r"(?<![\d.])\d{1,3}(?:\.\d{1,6})?(?=\s?(?:%|per\s?cent))")
 _PENCE = regex.compile(r"(?<![\d.,£])\d{1,2}(?=p\b(?!\.m)|\spence\b)")
@@ -87,7 +88,7 @@ def find_sums(text: str) -> list[Mention]:
     """Return the same sums with their places and signs, and those such as "£(0.5)m" or "60p". "£000" is only a unit."""
     sums = [Mention(*found.span(), round(float(found["number"]) / 100, 5)) for found in _SUM_IN_PENCE.finditer(text)]
     for found, scale in _with_scales(text):
-        if found["whole"].startswith("00"):
+        if found["whole"].startswith("00") or _UNIT_BEFORE_YEAR.match(text, found.start()):
             continue
         pounds = _pounds(found, scale)
         if not scale and (unknown := _UNKNOWN_SCALE.match(text, found.end())):

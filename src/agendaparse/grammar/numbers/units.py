@@ -39,6 +39,7 @@ _UNIT = rf"""
     | \b (?= \w+s\ of ) (?<= {_STATES_SCALE} | {_HEADER_START} )
         (?P<scale> {_SCALE_IN_FULL} ) s \ of\  (?: pounds | £ ) {_ENDS_SCALE}
     | (?P<pounds> £ (?: ['’]?s\b )? (?! [\s(-]* \d ) | \bGBP\b (?! \s*\d ) )     # "over £500" is an amount
+    | (?P<pounds> £ ) (?= \ 20\d\d / \d\d )                                    # but "£ 2030/31" is none
     | (?P<percent> (?<! (?: \d | (?<![\d/-]) \b\d{{1,3}}\  ) ) (?: % | \bper\ ?cent\b ) | \bpercentage\b )
 """
 _BARE_SCALE = rf"""

@@ -40,6 +40,8 @@ _OPEN_END = regex.compile(r"(?i) ?\+(?! ?[£\d])| (?:onwards?|(?:and|&) (?:beyon
 _LIST_JOINT = regex.compile(r",? (?:and|&|or) |, ")
 _BASELINE = regex.compile(  # `(?r)` makes `match` start at the end
     r"""(?irx) \b since (?: \ \p{L}+ ){1,8} \ in \                       # "since the plan began in"
+      | \b (?: introduced | launched | established | began | begins? | (?: start | open | end ) (?:s|ed)?
+             | (?: commenc | expir | matur ) e[sd]? | exhausted ) \ in \   # "the lease ends in"
       | \( (?: inc | exc? ) (?: l | luding )? \.? \                      # "Debt costs (incl. 2025/26 loans)"
       | \b (?: from | on | than | since | over | above | below | against | versus | vs?\.? | after | beyond
                     | before | following | pre | post | prior\ to | compar\w+\ (?: to | with ) )
@@ -54,7 +56,7 @@ class Period(NamedTuple):
         start: Its offset.
         end: The offset after it.
         years: One year, or each of a list. It is empty for a span such as "2026-30" or "2026/27 onwards".
-        is_baseline: Whether something is compared with it or starts from it: "a rise on 2025/26".
+        is_baseline: Whether something is only compared with it, or starts or ends in it: "a rise on 2025/26".
     """
 
     start: int
@@ -94,6 +96,16 @@ def year_of(periods: list[Period]) -> str | None:
     return own[-1] if own and len(set(own) - {None}) == 1 else None
 
 
+def names_year_end(text: str) -> bool:
+    """Return whether a text dates a balance or some accounts at 31 March."""
+    return any(_year_ends(text, is_header=False))
+
+
+def year_ending_in(end: int) -> str:
+    """Return the financial year that ends in a calendar year."""
+    return f"{end - 1}/{end % 100:02}"
+
+
 def _printed_years(text: str) -> Iterator[tuple[regex.Match[str], tuple[str, ...]]]:
     for found in _YEAR.finditer(text):
         years = _years(found["start"], found["end"].replace(" ", ""))
@@ -105,7 +117,7 @@ def _year_ends(text: str, *, is_header: bool) -> Iterator[tuple[regex.Match[str]
     for found in _YEAR_END.finditer(text) if "31" in text else ():
         is_balance = _BALANCE_AT.match(text, 0, found.start())
         if is_balance or (is_header and not _PREPOSITION.match(text, 0, found.start())):
-            yield found, (f"{1999 + int(found['end'])}/{found['end']}",)
+            yield found, (year_ending_in(2000 + int(found["end"])),)
 
 
 def _years(start: str, end: str) -> tuple[str, ...] | None:

@@ -2,14 +2,14 @@
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from itertools import pairwise, zip_longest
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.numbers.units import names_unit, unit_of
-from agendaparse.grammar.numbers.years import find_periods
+from agendaparse.grammar.numbers.years import find_periods, names_year_end
 from agendaparse.grammar.tables.cell_numbers import YEAR
 from agendaparse.grammar.tables.cell_years import time_in, time_of_row, year_of_table, years_of_row
 from agendaparse.grammar.tables.money_columns import is_row_of_units, names_money
@@ -22,7 +22,9 @@ MAX_HEADER_WORDS = 8  # of a header among the rows
 
 _REMARK = regex.compile(r"\b(?:for|in|from|since|until) \d")  # "New for 2026/27"
 _NO_WORDS = regex.compile(r"(?i)\W*|n/?a|nil|tb[ac]")
+_NAMES_TOTAL = regex.compile(r"(?i)^total\b|\btotal$")  # also "Total parks and gardens"
 _FLAG = regex.compile(r"(?i)[a-z]|yes|no")
+_STRAY_MARK = regex.compile(r"[^\p{L}\d]+")  # such as a raised figure that was read as a row
 _CLAUSE_LABEL = regex.compile(r"\(\w{1,4}\)")
 _SMALL_NUMBER = regex.compile(r"\d{1,2}|[\d.]{1,6}%")
 _INTRODUCES = regex.compile(r"(?i)\b(?:tables?|below|follow(?:s|ing))\b|[^.!?’”\"')]$")  # or it has no full stop
@@ -57,7 +59,7 @@ def label_rows(headers: Sequence[str], rows: Sequence[Sequence[str]], caption: s
     times = list(map(time_of_row, names, open_groups, strict=True))
     captions = [caption or "", *(headers[:1] if 0 not in starts else ())]
     table_year = year_of_table(captions, {header for own in set(row_headers) for header in own[1:]}, times)
-    years = cache(years_of_row)
+    years = cache(partial(years_of_row, is_at_year_end=names_year_end(caption or "")))
     counts = Counter(names)
     labels = []
     for name, group, open_group, own_headers, time in zip(names, groups, open_groups, row_headers, times, strict=True):
@@ -146,7 +148,7 @@ def _groups(rows: Sequence[Sequence[str]], starts: Sequence[int | None]) -> Iter
     for row, start in zip(rows, starts, strict=True):
         texts = [text for column, text in enumerate(row) if text and not (column and _FLAG.fullmatch(text))]
         has_second_name = len(row) > 1 and any(map(str.isalpha, row[1]))
-        is_heading = start is None and len(texts) == 1
+        is_heading = start is None and len(texts) == 1 and not _STRAY_MARK.fullmatch(texts[0])
         if is_heading:
             heading = heading if follows_heading and len(texts[0]) > MAX_LABEL_CHARS else texts[0]
             spanning = ""
@@ -160,7 +162,7 @@ def _until_totals(groups: Sequence[str], names: Sequence[str]) -> Iterator[str]:
     """The same headings, but none for a total and the rows after it, which may be about the whole table."""
     closed = None
     for group, name in zip(groups, names, strict=True):
-        if group and len(name) <= MAX_LABEL_CHARS and is_total_label(name):
+        if group and len(name) <= MAX_LABEL_CHARS and (is_total_label(name) or _NAMES_TOTAL.search(name)):
             closed = group
         elif group != closed:
             closed = None

@@ -5,12 +5,17 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import CAPITALISED_MONTH
 from agendaparse.grammar.numbers.sum_years import names_other_time
-from agendaparse.grammar.numbers.years import find_periods, year_of
+from agendaparse.grammar.numbers.years import find_periods, year_ending_in, year_of
 from agendaparse.grammar.tables.cell_numbers import YEAR
 from agendaparse.grammar.tables.row_units import MAX_LABEL_CHARS
 
-_RELATIVE_TIME = regex.compile(r"(?i)\b(?:current|existing|present|previous|old|(?:year|yr) ?\d)\b")
+_RELATIVE_TIME = regex.compile(
+    r"""(?ix) \b (?: current | existing | present | previous | prior | last | old | (?: year | yr ) \ ?\d
+                   | lifetime | purchase | (?: initial | scheme | project ) \ (?: cost | investment ) ) \b"""
+)
+_ONLY_CALENDAR_YEAR = regex.compile(rf"(?!.*\b{CAPITALISED_MONTH}\b)\D*(?P<end>20\d\d)\b(?:\D|000)*")
 
 
 class NamedTime(NamedTuple):
@@ -49,9 +54,14 @@ def year_of_table(captions: Iterable[str], headers: Collection[str], row_times: 
     return years.pop() if len(years) == 1 else None
 
 
-def years_of_row(headers: Sequence[str], row: NamedTime, table_year: str | None) -> list[str | None]:
-    """Return the year of each cell of a row. Beside columns of years, one such as "Total" takes none from its row."""
-    columns = [time_in(header, is_header=True) for header in headers]
+def years_of_row(
+    headers: Sequence[str], row: NamedTime, table_year: str | None, *, is_at_year_end: bool
+) -> list[str | None]:
+    """Return the year of each cell of a row. Beside columns of years, one such as "Total" takes none from its row.
+
+    In accounts that end at 31 March (`is_at_year_end`), a column that is headed "2031" is of 2030/31.
+    """
+    columns = [_time_in_accounts(header) if is_at_year_end else time_in(header, is_header=True) for header in headers]
     if not row.is_named:
         fallback = table_year
     elif len({time.year for time in columns} - {None}) > 1 and not row.is_only_year:
@@ -59,3 +69,9 @@ def years_of_row(headers: Sequence[str], row: NamedTime, table_year: str | None)
     else:
         fallback = row.year
     return [time.year if time.is_named else fallback for time in columns]
+
+
+def _time_in_accounts(header: str) -> NamedTime:
+    time = time_in(header, is_header=True)
+    found = _ONLY_CALENDAR_YEAR.fullmatch(header)
+    return time._replace(year=year_ending_in(int(found["end"]))) if found and not names_other_time(header) else time

@@ -42,6 +42,7 @@ from agendaparse.grammar.tables.unsigned_money import (
     is_schedule_of_charges,
     lacks_signs_of_others,
     may_count_things,
+    mentions_money,
 )
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import parse_int
@@ -50,6 +51,7 @@ MAX_HEADING_WORDS = 6  # of a heading between the rows of a table
 MAX_HEADER_CHARS = 150  # of a line of column headers, with any title before it
 MAX_BALANCE_CELLS = 3  # with words: a date, a bank and an account
 MIN_COUNT_COLUMNS = 2  # other columns of whole numbers that make a "Total" column a count
+MIN_TOPIC_COLUMNS = 5  # and that make a lone "Income" one more topic of some statistics
 MAX_CHEQUE_STEP = 4  # between the numbers in a list, as some cheques are spoilt or listed elsewhere
 MAX_COUNCIL_POUNDS = 10**11  # a larger figure under "£m" or "£000" was probably typed in pounds
 
@@ -434,6 +436,7 @@ class _MoneyColumns:
         ]
         self._rows = rows
         self._captions = captions
+        self._context = context
         above = captions if any(captions) else context[:1]
         self._texts_above = list(filter(None, (*above, *headers[:1])))
         corner = headers[:1] if headers and not self._numbers[0] else ()
@@ -664,7 +667,9 @@ class _MoneyColumns:
     def _is_money(self, column: int) -> bool:
         """Whether the header or the cells of a column show that it is money, although the header has no pound sign."""
         header = without_scale(self._headers[column])
-        if _MONEY_HEADER.match(header) or (_TOTAL_HEADER.fullmatch(header) and not self._counts_things(column)):
+        if _MONEY_HEADER.match(header):
+            return not self._is_topic(column)
+        if _TOTAL_HEADER.fullmatch(header) and not self._counts_things(column):
             return True
         if self._payments:
             return self._looks_like_money(column)
@@ -715,6 +720,22 @@ class _MoneyColumns:
             return False
         if any(_COUNTS.search(text) for text in (*self._captions, *self._headers) if text):
             return True
-        others = [column for column, numbers in enumerate(self._numbers) if numbers and column != total_column]
+        return self._is_beside_counts(total_column, MIN_COUNT_COLUMNS) or not self._mentions_money(total_column)
+
+    def _is_topic(self, column: int) -> bool:
+        """Whether a header such as "Income" is the only sign of money among many columns of whole numbers."""
+        if self._payments or self._looks_like_money(column) or not self._is_beside_counts(column, MIN_TOPIC_COLUMNS):
+            return False
+        return not self._mentions_money(column)
+
+    def _is_beside_counts(self, own: int, least: int) -> bool:
+        others = [column for column, numbers in enumerate(self._numbers) if numbers and column != own]
         counts = [column for column in others if not self._is_identifier(column) and not unit_of(self._headers[column])]
-        return len(counts) >= MIN_COUNT_COLUMNS and not any(map(self._looks_like_money, counts))
+        return len(counts) >= least and not any(map(self._looks_like_money, counts))
+
+    def _mentions_money(self, column: int) -> bool:
+        """Whether any text in or above the table does, other than the header of a column."""
+        headers = self._headers[:column] + self._headers[column + 1 :]
+        cells = (text for row in self._rows for text in row)
+        texts = filter(None, (*self._captions, *self._context, *headers, *cells))
+        return any(map(mentions_money, texts)) or any(map(names_money, headers))

@@ -16,14 +16,26 @@ MENTIONS_MONEY = regex.compile(
 )
 _BAND = regex.compile(r"(?i)(?:(?:valuation )?bands? )+[a-i]")
 _CHARGES = regex.compile(r"(?i)\b(?:council tax|fees?|charges?|rents?|prices?|tariffs?|fares?)\b")
+_OF_ACCOUNTS = regex.compile(
+    r"""(?ix) \b (?: financ\w+ | account | allowance | expense | item | pay\w* | quot(?:e|ation) | receipt | salar\w+
+                   | tender | wage ) s? \b"""
+)
 _HOMES = regex.compile(r"(?i)\b(?:homes|dwellings|properties)\b")
 _BUDGET = regex.compile(r"(?i)\b(?:income|budget|requirement|yield|revenue|arrears|collect\w+|fund|forecast)\b")
 _OTHER_NUMBERS = regex.compile(
     rf"""(?ix) % | \b (?: {MEASURE} | (?: number | no\.? ) \ of | numbers | equivalents? | percent\w* | multiplier
-                        | index | score | hours | indicator | pence ) s? \b"""
+                        | index | score | hours | indicator | pence | duration | times | caseload
+                        | satisfaction ) s? \b"""
 )
 _CHANGE = regex.compile(r"(?i)\b(?:increase|rise|change|uplift|difference|variance)\b")  # it may be in per cent
 _PLURAL_NOUN = regex.compile(r"\p{L}{3,}(?<!s)s")
+_ANY_QUANTITY = regex.compile(r"(?i)(?:amount|value|estimate|outturn|loan)s?")  # perhaps of waste, or of books
+_ABOUT_FIGURES = regex.compile(
+    r"""(?ix) (?: analysi | assumption | change | detail | figure | forecast | level | movement | projection | proposal
+                | target | give | list | provide | set | show | summarise ) s  # and the verbs of "Table 2 shows" """
+)
+_PREPOSITION = regex.compile(r"(?i)\b(?:of|in|for|with|on|by|to|from|at|as)\b")
+_WORD = regex.compile(r"\p{L}+")
 _MONEY_NOUN = regex.compile(
     r"""(?ix) (?: actual | addition | adjustment | bid | commitment | contribution | disposal | efficiencie | other
                 | payment | receipt | reduction | salarie | sale | total | transfer | variance | virement ) s?"""
@@ -45,13 +57,20 @@ def is_schedule_of_charges(texts: Sequence[str], headers: Sequence[str], rows: S
         return True
     names = [*headers, *(row[0] for row in rows if row)]
     if sum(_BAND.fullmatch(name) is not None for name in names) >= MIN_BANDS:
-        return _CHARGES.search(text) is not None or not _HOMES.search(text)
+        homes = _HOMES.search(text)
+        return homes is None or _CHARGES.search(text, 0, homes.start()) is not None
     return _CHARGES.search(text) is not None and not _BUDGET.search("\n".join((text, *names)))
 
 
 def is_column_of_charges(header: str, numbers: Sequence[str]) -> bool:
     """Return whether a column of such a schedule has charges."""
-    return 2 * sum(map(has_pence, numbers)) > len(numbers) and not _CHANGE.search(header)
+    names_other_numbers = _CHANGE.search(header) or _OTHER_NUMBERS.fullmatch(header)
+    return 2 * sum(map(has_pence, numbers)) > len(numbers) and not names_other_numbers
+
+
+def mentions_money(text: str) -> bool:
+    """Return whether a text has a pound sign, or any word that suggests money."""
+    return "£" in text or any(pattern.search(text) for pattern in (MENTIONS_MONEY, _CHARGES, _OF_ACCOUNTS))
 
 
 def has_pence(text: str) -> bool:
@@ -63,9 +82,25 @@ def is_money_of_unknown_scale(caption: str, header: str, numbers: Sequence[str])
     """Return whether a column is money by its words: "Budget 2026/27", or "2026/27" under "Capital grants"."""
     if _OTHER_NUMBERS.search(f"{caption}\n{header}") or not any("," in text or "." in text for text in numbers):
         return False
-    if find_periods(header, is_header=True) and MENTIONS_MONEY.search(header):
+    if find_periods(header, is_header=True) and _has_money_as_subject(header):
         return True
-    return _is_about_money(header) and MENTIONS_MONEY.search(caption) is not None
+    return _is_about_money(header) and _has_money_as_subject(caption)
+
+
+def _has_money_as_subject(text: str) -> bool:
+    """Whether a title names money, "Summary of capital grants", and not things: "Grant applications", "Homes in debt".
+
+    Its subject is the last word for either, in the first phrase that has one.
+    """
+    for phrase in _PREPOSITION.split(text):
+        for word in reversed(_WORD.findall(phrase)):
+            if _ANY_QUANTITY.fullmatch(word) or _ABOUT_FIGURES.fullmatch(word) or _MONEY_NOUN.fullmatch(word):
+                continue
+            if MENTIONS_MONEY.fullmatch(word):
+                return True
+            if _PLURAL_NOUN.fullmatch(word):
+                return False
+    return False
 
 
 def may_count_things(headers: Sequence[str], column: int, numbers: Sequence[str]) -> bool:
