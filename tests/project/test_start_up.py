@@ -44,7 +44,8 @@ def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
     assert not modules & existing_modules("pipeline.merge", "pipeline.model")
     matching = {name.removeprefix("agendaparse.matching.") for name in modules if ".matching." in name}
     # For whether the meeting was called off, and whether the agenda itself is private.
-    exempt = {f"exempt.{name}" for name in ("appendices", "flags", "headings", "packs", "papers", "part_two")}
+    names = "appendices", "flags", "headings", "margins", "packs", "papers", "part_two", "tables"
+    exempt = {f"exempt.{name}" for name in names}
     assert matching == {"notices", "copies", "copies.editions", "titles", "papers", "exempt", *exempt}
     assert not modules & {"openai", "pdfplumber", "numpy", "duckdb"}
 
