@@ -6,6 +6,7 @@ from agendaparse.layout.aligned_tables.numeric import find_numeric_tables, join_
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from tests.layout.tables.build import Canvas, texts_of
+from tests.layout.tables.spreadsheets import parse_pages, tables_of
 
 
 def tables_in(rows, xs, step=14):
@@ -376,3 +377,15 @@ def test_a_minus_before_a_currency_sign_belongs_to_the_amount(minus):
     ]
     (table,) = tables_in(rows, [60, 300, 340])
     assert [cell.replace(" ", "") for cell in texts_of(table)[2]] == ["Returned", f"{minus}£20.00"]
+
+
+def test_a_header_that_is_shaded_above_some_columns_stays_with_its_figures():
+    canvas = Canvas()
+    xs = [60, 200, 290, 380, 470]
+    for left, fills in ((290, (0x80C0E0, 0xC0E0F0)), (380, (0xD09050, 0xF0D8C0))):
+        canvas.area(left, 200, left + 90, 218, fills[0])
+        canvas.area(left, 218, left + 90, 236, fills[1])
+    canvas.fill([["", "All", "Care", "Roads"], ["", "£000", "£000", "£000"]], xs, [200, 218, 236])
+    body = [["Growth", "1,700", "1,200", "500"], ["Savings", "940", "610", "330"], ["Reserves", "85", "60", "25"]]
+    canvas.fill(body, xs, [246, 260, 274, 288])
+    assert tables_of(parse_pages([canvas])) == [["|All £000|Care £000|Roads £000", *map("|".join, body)]]

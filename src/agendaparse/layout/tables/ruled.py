@@ -4,10 +4,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.document import Box, Page, Run
+from agendaparse.document import Box, Page, Run, Table
+from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.layout.tables.cells import SIDEWAYS, FoundTable, fill_grid, without
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import MAX_ROW_HEIGHT, GridCache, RuledGrid, could_be_table
+from agendaparse.layout.tables.header_rows import has_numeric_data
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
 from agendaparse.layout.tables.joined_grids import join_grids
 from agendaparse.layout.tables.outer_labels import with_outer_labels
@@ -65,9 +67,16 @@ def _read_grid(grid: RuledGrid, runs: Sequence[Run], page: int, wording: Wording
     found.table.steps += grid.steps
     if (divided.rows, divided.columns) != (grid.rows, grid.columns):
         found.table.note(subdivided, "divided into more rows or columns than are drawn, by the gaps in its text")
-    found.has_added_columns = not grid.ruled and divided.columns > grid.columns and divided.rows == grid.rows
+    is_widened = divided.columns > grid.columns and divided.rows == grid.rows
+    found.has_added_columns = not grid.ruled and (is_widened or _is_only_header(found.table))
     found.is_partly_ruled = found.has_added_columns or found.has_undrawn_columns
     return found
+
+
+def _is_only_header(table: Table) -> bool:
+    """Whether a table ends with units such as "£000" and has no figures, so that its body must be below it."""
+    last_words = [cell.text.split()[-1] for row in table.rows[-1:] for cell in row if cell.text]
+    return len(last_words) > 1 and all(map(names_unit, last_words)) and not any(map(has_numeric_data, table.rows))
 
 
 def _is_inside(x: float, y: float, boxes: Sequence[Box]) -> bool:
