@@ -19,6 +19,7 @@ pytest.importorskip("lightgbm", reason=NEEDS_DEV)
 from tools.training import __main__ as training
 from tools.training import drift, headings, labelled
 from tools.training.heading_examples import align, examples_of, sketches
+from tools.training.trees import stored_trees
 
 pytestmark = pytest.mark.extended
 
@@ -61,7 +62,7 @@ def test_the_converted_trees_agree_with_lightgbm():
     rows = np.random.default_rng(1).integers(-3, 4, (300, 3)).astype(float)
     names = ["a", "b", "c"]
     booster = headings._boost(rows, rows[:, 0] * rows[:, 1] + rows[:, 2] > 0, None, names, 20)
-    trees = Trees(**headings._trees(booster, names))
+    trees = Trees(**stored_trees(booster, names))
     found = [trees.probability(dict(zip(names, row, strict=True))) for row in rows]
     assert found == pytest.approx(booster.predict(rows), abs=0.005)
 
