@@ -1,12 +1,13 @@
 """Tables and text are told from charts, photographs and logos without reading them."""
 
 from itertools import product
+from types import SimpleNamespace
 
 import pytest
 from PIL import Image
 
 import agendaparse
-from agendaparse.readers.pictures.appearance import content_of
+from agendaparse.readers.pictures.appearance import Classifier, content_of
 from tests.readers.pictures.build import (
     GRID,
     ON_THE_RIGHT,
@@ -19,7 +20,6 @@ from tests.readers.pictures.build import (
     size_of,
     table,
 )
-from tests.support.limits import known_limit
 
 QUESTION = "Thinking of last summer, what did you make of the opening hours of the lido?"
 
@@ -101,9 +101,9 @@ def lines_with_key(canvas):
         canvas.drawString(x + 20, y, "Loans that are due later")
 
 
-def judged(picture):
+def judged(picture, judge=content_of):
     width, height = size_of(picture)
-    return content_of(picture.convert("L").resize((round(width), round(height)), Image.Resampling.HAMMING))
+    return judge(picture.convert("L").resize((round(width), round(height)), Image.Resampling.HAMMING))
 
 
 def shaded(*columns, rows=(0, -1)):
@@ -143,10 +143,7 @@ CENTRED_HEADERS = [
         ),
         pytest.param(lambda: table(QUARTERS, *shaded(1, 3, 5, 7), widths=(90, *[40] * 8)), id="banded columns"),
         pytest.param(lambda: table(SPACED, *shaded(1, 3, 5, 7), widths=(90, *[44, 8] * 4)), id="narrow gutters"),
-        known_limit(
-            lambda: table(PLAN, *shaded(1, 3, 5, 7, rows=(2, 3)), widths=(90, *[40] * 8)),
-            reason="Scattered fills without rules are taken for bars, so the table is only reported.",
-        ),
+        pytest.param(lambda: table(PLAN, *shaded(1, 3, 5, 7, rows=(2, 3)), widths=(90, *[40] * 8)), id="a few fills"),
         pytest.param(lambda: table(NAMED_PLAN, *shaded(1, 3, 5, 7), widths=(110, *[40] * 8)), id="names and gutters"),
         pytest.param(
             lambda: table(CENTRED_HEADERS, ("VALIGN", (0, 0), (-1, -1), "MIDDLE"), widths=(60, 42, 36, 42)),
@@ -194,14 +191,8 @@ def ruled_chart(canvas):
 @pytest.mark.parametrize(
     ("picture", "content"),
     [
-        known_limit(
-            lambda: table(ONE_CHARGE, widths=(40, 50)), "table", reason="Four cells without rules are passed over."
-        ),
-        known_limit(
-            lambda: table(ONE_CHARGE, *WHITE_ON_NAVY, widths=(40, 50)),
-            "table",
-            reason="Four cells under a fill are passed over.",
-        ),
+        (lambda: table(ONE_CHARGE, widths=(40, 50)), "table"),
+        (lambda: table(ONE_CHARGE, *WHITE_ON_NAVY, widths=(40, 50)), "table"),
         (lambda: table([["Band", "£"], *[["A", "1,125"]] * 8], widths=(36, 40)), "table"),
         (lambda: table([["Harbour wall", "1,204"]] * 4, widths=(66, 36)), "table"),
         (lambda: table(TWO_COLUMNS, widths=(80, 50)).rotate(90, expand=True), "sideways table"),
@@ -242,7 +233,7 @@ def test_prose_is_text():
         map_with_key,
         upright_labels,
         upright_labels_under_title,
-        known_limit(lines_with_key, reason="A key in two columns is reported as a table beside its chart."),
+        lines_with_key,
         ruled_chart,
     ],
 )
@@ -252,9 +243,9 @@ def test_a_chart_or_map_is_neither(draw):
 
 @pytest.mark.needs("pictures")
 @pytest.mark.parametrize("draw", [stacked_columns, bars, markers])
-def test_a_chart_whose_labels_look_like_cells_adds_no_words(draw):
+def test_a_chart_whose_labels_look_like_cells_adds_no_words_and_needs_no_review(draw):
     pack = agendaparse.parse(report(drawn(440, 150, draw)))
-    assert "ocr-used" not in [note.code for note in pack.diagnostics]
+    assert not {"ocr-used", "picture-not-read"} & {note.code for note in pack.diagnostics}
     assert not any(section.tables for section in pack.sections)
 
 
@@ -290,6 +281,24 @@ def test_two_signatures_are_not_read_as_a_table():
 
 def test_a_small_grid_of_letters_is_a_table():
     assert judged(table([list("SDEB"), list("OGNA")], GRID, widths=[20] * 4)) == "table"
+
+
+@pytest.mark.parametrize(
+    ("rows", "widths", "content"),
+    [(FUNDS, (100, 50, 50), "doubtful table"), ([["Sir", "yr", "Hall"]] * 3, (30, 30, 30), None)],
+    ids=["a table", "a logo"],
+)
+def test_an_unlikely_picture_is_worth_reading_only_if_it_has_room_for_figures(rows, widths, content):
+    unlikely = SimpleNamespace(probability=lambda _: 0.15)
+    assert judged(table(rows, widths=widths), Classifier(unlikely, unlikely, unlikely).content_of) == content
+
+
+def test_a_handwritten_signature_is_neither():
+    def signature(canvas):
+        for x, rise in ((8, 60), (20, 16), (28, -14), (36, 16), (62, 50), (76, 14), (84, 14)):
+            canvas.bezier(x, 20, x + 22, 20 + rise, x - 2, 20 + rise, x + 8, 20)
+
+    assert judged(drawn(112, 72, signature)) is None
 
 
 def test_a_photograph_is_neither():

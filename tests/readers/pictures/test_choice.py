@@ -195,6 +195,7 @@ def outcome(data):
 
 FIGURES = "Pier      120      45\nHall        7     310\nLido       64      12"
 SCALE = "300\n200\n100\n  0\n     Spring    Summer"
+BOTH = f"{FIGURES}\n{SCALE}"
 
 
 @pytest.mark.needs("pictures")
@@ -211,11 +212,13 @@ def test_a_picture_that_is_read_with_little_confidence_adds_no_words(engines, mo
 @pytest.mark.parametrize(
     ("content", "sketch", "expected"),
     [
-        ("table", SCALE, (["picture-not-read"], False)),
+        ("table", SCALE, ([], False)),
+        ("table", BOTH, (["picture-not-read"], False)),
         ("doubtful table", SCALE, ([], False)),
         ("doubtful table", FIGURES, (["ocr-used"], True)),
+        ("doubtful table", BOTH, (["picture-not-read"], False)),
     ],
-    ids=["a probable table with a scale", "a doubtful one", "a doubtful one with figures"],
+    ids=["a chart", "a table and a chart", "a doubtful chart", "a doubtful table", "a doubtful table and a chart"],
 )
 def test_what_was_read_is_judged_again(engines, monkeypatch, content, sketch, expected):
     taken_for(monkeypatch, content)

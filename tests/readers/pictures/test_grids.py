@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from agendaparse.readers.pictures.grids import objection_to
+from agendaparse.readers.pictures.grids import is_no_table, objection_to
 from tests.readers.pictures.build import runs_of
 
 SCALE = """
@@ -76,6 +76,22 @@ OF_WORDS = """
     Mend it     Clerk
     Open it     Chair
 """
+WITH_UNITS = """
+    Planning     56 days      49 days
+    Licences     21 days      30 days
+    Searches      9 days      12 days
+"""
+BY_SIZE = """
+    1 bed       14      52
+    2 beds      31       9
+    3 beds       6      17
+"""
+SCALE_AND_KEY = """
+    300
+    200                 Actual
+    100                 Target
+      0
+"""
 
 
 def first_word(sketch):
@@ -111,10 +127,28 @@ def test_text_needs_no_columns_but_has_no_scale():
 
 
 @pytest.mark.parametrize(
-    ("sketch", "stays"), [(WITHOUT_HEADERS, True), (FALLING_LOAN, False), (OF_WORDS, False)], ids=first_word
+    ("sketch", "stays"),
+    [(WITHOUT_HEADERS, True), (WITH_UNITS, True), (BY_SIZE, True), (FALLING_LOAN, False), (OF_WORDS, False)],
+    ids=first_word,
 )
 def test_a_doubtful_table_needs_rows_of_figures(sketch, stays):
-    assert (objection_to(runs_of(sketch), "doubtful table") is None) == stays
+    assert is_no_table(runs_of(sketch), "doubtful table") != stays
+
+
+@pytest.mark.parametrize(
+    ("sketch", "is_chart"),
+    [
+        pytest.param(SCALE, True, id="a scale"),
+        pytest.param(SCALE_AND_KEY, True, id="a scale and a key"),
+        pytest.param(VALUES_AFTER_BARS, True, id="a survey"),
+        pytest.param(BESIDE_A_SCALE, False, id="a scale and a table"),
+        pytest.param(FALLING_LOAN, False, id="a column of figures"),
+        pytest.param(PHASED, False, id="scattered figures with totals"),
+        pytest.param(OF_WORDS, False, id="no figures"),
+    ],
+)
+def test_what_is_only_a_chart_needs_no_review(sketch, is_chart):
+    assert is_no_table(runs_of(sketch), "table") == is_chart
 
 
 def test_the_words_of_a_cell_are_judged_together():

@@ -18,7 +18,7 @@ UNSEEN_SEEDS = range(10_000, 10_003)
 def test_the_stored_trees_suit_the_measures():
     examples = [invented(recipe, seed) for recipe in RECIPES for seed in UNSEEN_SEEDS]
     wrong = [one.name for one in examples if (content_of(small_copy(one)) == "table") != (one.label == "table")]
-    assert len(wrong) <= len(examples) / 10, 'Fit them again with `make train ARGS="--only pictures --write"`.'
+    assert len(wrong) <= len(examples) / 20, 'Fit them again with `make train ARGS="--only pictures --write"`.'
 
 
 def test_a_real_source_is_left_out_whole():

@@ -192,10 +192,12 @@ def diagram(sketch: Sketch) -> None:
 
 
 def key(sketch: Sketch) -> None:
-    """The key of a map."""
+    """The key of a map or a chart, whose samples are discs, patches or lines."""
     random, size = sketch.random, sketch.size
-    pitch, width, is_round = size * random.uniform(1.4, 2.6), size * random.choice([0.8, 1, 2.5]), sketch.chance(0.4)
+    pitch, width, is_round = size * random.uniform(1.4, 2.6), size * random.choice([0.8, 1.6, 2.5]), sketch.chance(0.4)
     across, down, spacing = random.choice([1, 2, 2, 3]), random.randint(2, 8), size * random.uniform(15, 24)
+    height = size * (random.choice([0.15, 0.3, 1]) if width > size else 1)
+    gap = size * random.uniform(0.3, 1)
     if sketch.chance(0.4):
         sketch.fill(-size, -pitch, across * spacing, (down + 2) * pitch, 1, outlined=True)
     if sketch.chance(0.5):
@@ -205,8 +207,8 @@ def key(sketch: Sketch) -> None:
         if is_round:
             sketch.disc(x + width / 2, y, size / 2, sketch.grey())
         else:
-            sketch.fill(x, y - size / 2, width, size, sketch.grey(), outlined=width > size)
-        sketch.write(x + width + size, y, sketch.words(1, 3))
+            sketch.fill(x, y - height / 2, width, height, sketch.grey(), outlined=width > size)
+        sketch.write(x + width + gap, y, sketch.words(1, 3))
 
 
 def street_map(sketch: Sketch) -> None:
@@ -254,6 +256,34 @@ def names(sketch: Sketch) -> None:
         sketch.write(
             sketch.width_of(first) + sketch.size * random.uniform(1, 2), row * pitch, sketch.words(1, 1), bold=is_bold
         )
+
+
+def badges(sketch: Sketch) -> None:
+    """Small marks of accreditation side by side, each with an emblem and a few short lines."""
+    random = sketch.random
+    sketch.size = size = random.uniform(4, 7)
+    width = size * random.uniform(5, 8)
+    for index in range(random.randint(2, 3)):
+        x = 1.2 * index * width
+        sketch.fill(x, 0, width, 1.3 * width, 1, outlined=sketch.chance(0.6))
+        _emblem(sketch, x + width / 2, width, width / 4)
+        text = "\n".join(sketch.words(1, 1)[:6].upper() for _ in range(random.randint(1, 3)))
+        sketch.write(x + width / 2, 0.35 * width, text, 0.5, bold=sketch.chance(0.5))
+        sketch.write(x + width / 2, -size, sketch.words(1, 1), 0.5, scale=0.7)
+
+
+def signature(sketch: Sketch) -> None:
+    """Two or three words in handwriting, whose loops may pass for small type."""
+    random = sketch.random
+    x, height, slant = 0.0, random.uniform(8, 20), random.uniform(0, 0.6)
+    sketch.canvas.setLineWidth(random.uniform(0.6, 1.6))
+    for _ in range(random.randint(2, 3)):
+        for letter in range(random.randint(3, 7)):
+            rise = height * random.choice([1, 1, 1, 2.5, -1.5] if letter else [3, 4])
+            step, loop = height * random.uniform(0.3, 0.8), height * random.uniform(0, 1)
+            sketch.canvas.bezier(x, 0, x + slant * rise + loop, rise, x + slant * rise - loop, rise, x + step, 0)
+            x += step
+        x += height * random.uniform(0.5, 2)
 
 
 def _emblem(sketch: Sketch, x: float, y: float, radius: float) -> None:

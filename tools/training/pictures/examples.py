@@ -24,7 +24,7 @@ RECIPES: dict[str, tuple[str, int, list[tuple[Callable[[Sketch], None], ...]]]] 
     "plain table": ("table", 260, [(partial(texts.table, fewest_rows=2, is_plain=True),)]),
     "prose": ("text", 70, [(texts.prose,)]),
     "quotation": ("text", 50, [(texts.quotation,)]),
-    "survey": ("chart", 220, [(drawings.survey,)]),
+    "survey": ("chart", 300, [(drawings.survey,)]),
     "columns": ("chart", 160, [(drawings.columns,)]),
     "lines": ("chart", 150, [(drawings.lines,)]),
     "pie": ("chart", 40, [(drawings.pie,)]),
@@ -33,10 +33,13 @@ RECIPES: dict[str, tuple[str, int, list[tuple[Callable[[Sketch], None], ...]]]] 
     "table with bars": ("table-and-chart", 30, [(drawings.table_with_bars,)]),
     "diagram": ("other", 80, [(drawings.diagram,)]),
     "map": ("other", 25, [(drawings.street_map,)]),
-    "key": ("other", 100, [(drawings.key,)]),
+    "key": ("other", 140, [(drawings.key,)]),
     "logo": ("other", 130, [(drawings.logo,)]),
     "names": ("other", 50, [(drawings.names,)]),
-    "short columns": ("table", 100, [(texts.short_columns,)]),
+    "short columns": ("table", 140, [(texts.short_columns,)]),
+    "four cells": ("table", 120, [(texts.four_cells,)]),
+    "badges": ("other", 80, [(drawings.badges,)]),
+    "signature": ("other", 80, [(drawings.signature,)]),
 }
 MAX_WIDTH_PT = 700  # a wider picture is shrunk to fit its page
 
@@ -75,7 +78,7 @@ def invented_examples() -> Iterator[Example]:
 
 
 def invented(recipe: str, seed: int) -> Example:
-    """A picture at the resolution of a screenshot or better. It may have a frame, and the blur of JPEG."""
+    """A picture at the resolution of a screenshot or better. It may be framed, askew as a scan is, or a JPEG."""
     name = f"{recipe} {seed}"
     random = Random(name)
     label, _, choices = RECIPES[recipe]
@@ -90,6 +93,8 @@ def invented(recipe: str, seed: int) -> Example:
         parts.append(part)
     random.shuffle(parts)
     picture = parts[0] if len(parts) == 1 else _joined(*parts, gap=random.randint(4, 30))
+    if random.random() < 0.15:
+        picture = picture.rotate(random.uniform(-1, 1), Image.Resampling.BILINEAR, expand=True, fillcolor=255)
     if random.random() < 0.4:
         picture.save(file := io.BytesIO(), "JPEG", quality=random.randint(60, 90))
         picture = Image.open(file).convert("L")

@@ -125,13 +125,31 @@ def short_columns(sketch: Sketch) -> None:
     for column in range(1, columns + 1):
         x = sketch.width_of(label) + column * width
         if is_shaded and column % 2:
-            sketch.fill(x - width + 2, -pitch / 2, width, pitch * random.randint(1, count), 0.87)
+            first, last = sorted(random.sample(range(count + 1), 2))
+            sketch.fill(x - width + 2, (first - 0.5) * pitch, width, (last - first) * pitch, 0.87)
         header = "\n".join(sketch.words(1, 1)[:7] for _ in range(random.randint(1, 3)))
         sketch.write(x, count * pitch + sketch.size * 0.6 * header.count("\n"), header, 1)
         for row in range(count):
             sketch.write(x, row * pitch, f"{random.randrange(10 ** random.randint(2, 5)):,}", 1)
     for row in range(count):
         sketch.write(0, row * pitch, label)
+
+
+def four_cells(sketch: Sketch) -> None:
+    """The smallest table: a label and a figure under their headers. It has no rules."""
+    random = sketch.random
+    sketch.size = size = random.uniform(8, 12)
+    rows = [
+        [random.choice(["Band", "Year", sketch.words(1, 1)]), random.choice(["£m", "Charge", sketch.words(1, 1)])],
+        [random.choice(["B", "2030/31", sketch.words(1, 2)]), f"{random.randrange(10 ** random.randint(3, 7)):,}"],
+    ]
+    left, right = (max(map(sketch.width_of, column)) for column in zip(*rows, strict=True))
+    start, pitch, align = left + size * random.uniform(1.2, 5), size * random.uniform(1.3, 2.2), random.choice([0, 1])
+    header = random.choice([1, 1, 0.85, 0.25])
+    sketch.fill(-size / 2, pitch / 2, start + right + size, pitch, header)
+    for (label, value), y, grey in zip(rows, (pitch, 0), (header, 1), strict=True):
+        sketch.write(0, y, label, on=grey)
+        sketch.write(start + align * right, y, value, align, on=grey)
 
 
 def prose(sketch: Sketch) -> None:

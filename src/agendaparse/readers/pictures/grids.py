@@ -16,6 +16,17 @@ MAX_SPACE = 0.5  # between two words of a cell, in heights
 MIN_ROWS = 3  # in which columns can be seen
 
 
+def is_no_table(runs: Sequence[Run], content: Content) -> bool:
+    """Whether the words show that a picture needs no review: it is only a chart, or was doubtful and is still so."""
+    cells = join_consecutive(runs, _is_same_cell, _joined)
+    rows = _figures_after_labels(cells)
+    if content == "doubtful table":
+        return sum(len(row) > 1 for row in rows) < MIN_ROWS
+    if not rows:
+        return _has_scale(ticks_of(cells), cells)
+    return all(len(row) == 1 for row in rows) and _are_scattered([row[0] for row in rows])  # at the ends of bars
+
+
 def objection_to(runs: Sequence[Run], content: Content) -> str | None:
     """Why the words that were read in a picture must be left out; None if they suit what it seemed to show."""
     cells = join_consecutive(runs, _is_same_cell, _joined)
@@ -25,14 +36,12 @@ def objection_to(runs: Sequence[Run], content: Content) -> str | None:
     if content == "text":
         return None
     boxes = [cell.box for cell in cells]
-    figures = [run.box for run, _ in numbers if any(map(str.isdecimal, run.text))]
+    figures = _figures(numbers)
     if _are_scattered(boxes) or _are_scattered(figures):
         return "its words stand in no columns"
     labels = list(set(boxes) - set(figures))
     if 2 * sum(_has_label(figure, labels) for figure in figures) < len(figures):
         return "its figures have no labels"
-    if content == "doubtful table" and not _has_rows_of_figures(figures, labels):
-        return "it has no rows of figures"
     return None
 
 
@@ -75,10 +84,17 @@ def _has_label(figure: Box, labels: Sequence[Box]) -> bool:
     )
 
 
-def _has_rows_of_figures(figures: Sequence[Box], labels: Sequence[Box]) -> bool:
-    """Whether several rows each have a label and more than one figure."""
-    rows = (row for row in _rows(figures) if len(row) > 1)
-    return sum(any(label.overlap_y(row[0]) > 0 for label in labels) for row in rows) >= MIN_ROWS
+def _figures_after_labels(cells: Sequence[Run]) -> list[list[Box]]:
+    """The figures that follow a label, row by row. A figure may have words after it: "12 days"."""
+    first_words = [replace(cell, text=cell.text.strip().partition(" ")[0]) for cell in cells]
+    figures = _figures(ticks_of(first_words))
+    labels = {cell.box for cell in cells} - {run.box for run, _ in ticks_of(cells)}
+    return _rows([box for box in figures if any(label.overlap_y(box) > 0 and label.x0 < box.x0 for label in labels)])
+
+
+def _figures(numbers: Sequence[Tick]) -> list[Box]:
+    """The boxes of those numbers that are not just a dash."""
+    return [run.box for run, _ in numbers if any(map(str.isdecimal, run.text))]
 
 
 def _rows(boxes: Sequence[Box]) -> list[list[Box]]:

@@ -12,7 +12,7 @@ from agendaparse.document import Box, Notice, Page
 from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.pdf.text_pictures import TextPicture, not_read
 from agendaparse.readers.pictures.availability import models_folder, uses_tesseract
-from agendaparse.readers.pictures.grids import objection_to
+from agendaparse.readers.pictures.grids import is_no_table, objection_to
 from agendaparse.readers.pictures.ppocr import load_models
 from agendaparse.readers.pictures.reading import read_picture
 from agendaparse.readers.scan.engine import EngineError, Pixels
@@ -88,6 +88,10 @@ def _finish(picture: TextPicture, future: Future[Reading]) -> Iterator[Notice]:
         logger.exception("OCR failed on a picture on PDF page %d", page.number)
         yield from not_read([picture], f"OCR failed ({error})")
         return
+    if is_no_table(read.runs, content):
+        return
+    if content == "doubtful table":
+        picture = picture._replace(content="table")  # so that it is reported if its words are left out
     if read.ocr_rotation or read.confidence is None or read.confidence < MIN_CONFIDENCE:
         yield from not_read([picture], "OCR could not make out its words")
         return
