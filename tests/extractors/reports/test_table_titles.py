@@ -17,6 +17,14 @@ def test_the_title_under_the_number_of_a_table_heads_no_section():
 
 
 @pytest.mark.parametrize(
+    ("line", "expected"),
+    [("Harbour Variances", "Table 1 Harbour Variances"), ("£000", "Table 1"), ("Fuel was cheap.", "Summary")],
+)
+def test_a_plain_title_under_the_number_of_a_table_is_its_caption(line, expected):
+    assert report(f"{TOP}# Table 1\n{line}\n{ROWS}").tables[0].title == expected
+
+
+@pytest.mark.parametrize(
     "above",
     [
         "# Table 1 Last Year\n# Harbour Variances",

@@ -5,6 +5,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Role, RoleName, Table
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, section_kind_of
 from agendaparse.extractors.reports.structure import Caption
+from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.grammar.reports.headings import is_sentence
 from agendaparse.grammar.reports.recommendations import read_lead_in
 from agendaparse.grammar.tables.captions import TextLine, find_caption_lines, is_numbered_caption
@@ -14,14 +15,15 @@ _SMALLER_PT = 0.8  # by which the type of a note is smaller than that of the tex
 
 
 def join_split_captions(flow: Flow) -> None:
-    """Make one caption of a line "Table 1" and the title under it, which would otherwise head a section."""
+    """Make one caption of a line "Table 1" and the title under it, which would otherwise be a heading or text."""
     for at in reversed(range(len(flow) - 2)):
         number, title, table = flow[at : at + 3]
         if not (isinstance(table, Table) and isinstance(number, Block) and isinstance(title, Block)):
             continue
         is_only_number = number.word_count == 2 and is_numbered_caption(number.text)
         may_be_under_table = at > 0 and isinstance(flow[at - 1], Table)
-        is_title = is_heading(title) and title.label is None and not is_numbered_caption(title.text)
+        is_plain_title = not title.text.endswith((".", ":")) and not names_unit(title.text)
+        is_title = (is_heading(title) or is_plain_title) and title.label is None and not is_numbered_caption(title.text)
         if is_only_number and is_title and not may_be_under_table:
             text = f"{number.text} {title.text}"
             lines = [*number.lines, *title.lines]
