@@ -11,6 +11,7 @@ from agendaparse.grammar.tables.status import (
     GROUP_TERM,
     NAMING_COLOURS,
     PROGRESS_TERM,
+    RAG_NAMES,
     STATUSES,
     could_start_with_status,
     mentions_grade,
@@ -48,12 +49,13 @@ _NOT_CURRENT = regex.compile(
            ) \b""",
     regex.IX,
 )
+_ONLY_A_RATING = f"(?:{'|'.join(name for name in RAG_NAMES if name not in NAMING_COLOURS)})"  # unlike "green projects"
 _RATES_LIST = regex.compile(
     rf"""(?ix)
       \b(?:rated|flagged|rag|rating|status)\b (?:\ \w+){{0,2}} \ ['‘“(]?{_COLOUR}\b         # whose rating is red
     | \b{_COLOUR}['’”)]?[\ -](?:rated|rag|rating|status)\b                                # red-rated targets
-    | \b(?:red|amber)\ (?:performance\ )?{_RATED}\b                                      # the amber risks
-    | \b{_RATED}\b (?:\ \w+){{0,5}} \ (?:are|were|remain|turned|to|as)\ (?:red|amber)\b     # two KPIs turned red"""
+    | \b{_ONLY_A_RATING}\ (?:performance\ )?{_RATED}\b                                   # the amber risks
+    | \b{_RATED}\b (?:\ \w+){{0,5}} \ (?:are|were|remain|turned|to|as)\ {_ONLY_A_RATING}\b  # two KPIs turned red"""
 )
 _DEFINES = regex.compile(r"(?i)\b(?:if|unless|when|means?|criteria|definitions?)\b")
 _NOT_A_FACT = regex.compile(r"(?i)\b(?:not?|none|will|would|must|should)\b")
