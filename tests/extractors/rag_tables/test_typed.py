@@ -327,13 +327,18 @@ def test_totals_between_tabs_do_not_join_a_table_that_is_as_wide():
 
 
 @pytest.mark.parametrize(
-    "lines",
-    ["Rating | Score\nGreen | 1\nRed | 3", "Green | On target\nRed | Late", "Ward | Seats\nGreen | 2\nQuay | 3"],
+    ("lines", "tables"),
+    [
+        ("Rating | Score\nGreen | 1\nRed | 3", 2),
+        ("| Rating | Score |\n|---|---|\n| Green | 1 |\n| Red | 3 |", 2),
+        ("Green | On target\nRed | Late", 1),
+        ("Ward | Seats\nGreen | 2\nQuay | 3", 2),
+    ],
 )
-def test_other_lines_with_bars_are_no_totals(lines):
+def test_other_lines_with_bars_are_no_totals(lines, tables):
     pack = under(lines)
-    assert pack.rag_tables[-1].summary is None
-    assert sum(block.table is not None for block in pack.sections[0].blocks) == 1
+    assert [table.summary for table in pack.rag_tables] == [None]
+    assert sum(block.table is not None for block in pack.sections[0].blocks) == tables
 
 
 def test_totals_may_be_directly_above_a_table_that_is_as_wide():

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.rag_tables.cell_status import directions, read_cell
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.typed_totals import heads_key
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int
 
@@ -40,7 +41,11 @@ def read_totals(table: Table) -> list[Totals]:
     for cell in table.cells:
         across[cell.row][cell.column] = cell
     down = _counted(list(zip(*across, strict=True)))
-    return [Totals(None, down[-1].counts)] if down else _counted(across)  # the last of several years
+    if not down:
+        return _counted(across)
+    if heads_key([cell.text for cell in across[0]]):
+        return []
+    return [Totals(None, down[-1].counts)]  # the last of several years
 
 
 def _counted(lines: Sequence[Sequence[Cell]]) -> list[Totals]:

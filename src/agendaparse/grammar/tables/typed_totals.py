@@ -28,12 +28,17 @@ def find_typed_totals(lines: Sequence[str]) -> Iterator[TypedTable]:
             yield TypedTable(range(rows[0], rows[-1] + 1), [{at: cells[at]} for at in rows], has_header=True)
 
 
+def heads_key(header: Sequence[str]) -> bool:
+    """Whether a header is that of a key, whose numbers are scores or limits and not counts: "Rating | Score"."""
+    return any(column_role(name) in ("status", "tolerance") and not rag_grade(name) for name in header[1:])
+
+
 def are_totals(rows: Sequence[Sequence[str]]) -> bool:
     """Whether a table has grades down its first column or across its first row, and otherwise only counts."""
     header, *body = rows
     counts = [cell for row in body for cell in row[1:]]
     if not any(counts) or not all(map(_COUNT.fullmatch, counts)):
         return False
-    if any(column_role(name) in ("status", "tolerance") and not rag_grade(name) for name in header[1:]):
-        return False  # a key: "Rating | Score"
+    if heads_key(header):
+        return False
     return any(len({*map(rag_grade, labels)} - {None}) > 1 for labels in (header, [row[0] for row in rows if row]))
