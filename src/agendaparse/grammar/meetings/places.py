@@ -8,6 +8,7 @@ from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.meetings.bodies import COUNCIL_KINDS, NOT_A_PLACE
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS
+from agendaparse.grammar.names.words import COMMON_HONORIFICS
 from agendaparse.grammar.streets import CERTAIN_STREET_WORDS
 from agendaparse.grammar.text import contains_any
 
@@ -32,9 +33,9 @@ _NO_LOCAL_PLACES = frozenset(
     """england wales scotland ireland britain kingdom europe london government parliament
     appendix appendices annex table tables section sections paragraph paragraphs part figure schedule band bands
     year quarter phase stage option item page monday tuesday wednesday thursday friday saturday sunday
-    spring summer autumn winter mr mrs ms miss dr children parent parents youth
+    spring summer autumn winter children parent parents youth
     councils authority police fire mayor finance services care unitary net gross""".split()
-).union(MONTHS, BODY_NOUNS, CERTAIN_STREET_WORDS)
+).union(MONTHS, BODY_NOUNS, COMMON_HONORIFICS, CERTAIN_STREET_WORDS)
 """Words that are capitalised where a place could be, streets, and the regions that many councils share."""
 
 _BESIDE_PLACE = (NOT_A_PLACE - {"new"}).union(map(str.lower, COUNCIL_KINDS), ["council", "element"])

@@ -86,7 +86,7 @@ def sums_in(text: str | None) -> list[float]:
 
 def find_sums(text: str) -> list[Mention]:
     """Return the same sums with their places and signs, and those such as "£(0.5)m" or "60p". "£000" is only a unit."""
-    sums = [Mention(*found.span(), round(float(found["number"]) / 100, 5)) for found in _SUM_IN_PENCE.finditer(text)]
+    sums = [Mention(*found.span(), round(_number_in(found) / 100, 5)) for found in _SUM_IN_PENCE.finditer(text)]
     for found, scale in _with_scales(text):
         if found["whole"].startswith("00") or _UNIT_BEFORE_YEAR.match(text, found.start()):
             continue
@@ -106,9 +106,13 @@ def find_sums(text: str) -> list[Mention]:
 def find_percentages(text: str) -> list[Mention]:
     """Return the percentages of a text, with their places and signs."""
     return [
-        Mention(*found.span(), -float(found["number"]) if found["minus"] else float(found["number"]))
+        Mention(*found.span(), -_number_in(found) if found["minus"] else _number_in(found))
         for found in _SIGNED_PERCENTAGE.finditer(text)
     ]
+
+
+def _number_in(found: regex.Match[str]) -> float:
+    return parse_float(found["number"]) or 0.0
 
 
 def _minus_before(found: regex.Match[str], scale: str) -> regex.Match[str] | None:

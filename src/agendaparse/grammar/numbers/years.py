@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import CAPITALISED_MONTH
+from agendaparse.grammar.values import parse_int
 
 MIN_SHORT_YEAR = 15  # without its century, a pair outside these is more often a date, a score or a range of numbers
 MAX_SHORT_YEAR = 45
@@ -101,9 +102,10 @@ def names_year_end(text: str) -> bool:
     return any(_year_ends(text, is_header=False))
 
 
-def year_ending_in(end: int) -> str:
-    """Return the financial year that ends in a calendar year."""
-    return f"{end - 1}/{end % 100:02}"
+def year_ending_in(digits: str) -> str:
+    """Return the financial year that ends in a calendar year of this century, which has two digits or four."""
+    end = parse_int(digits[-2:]) or 0
+    return f"{1999 + end}/{end:02}"
 
 
 def _printed_years(text: str) -> Iterator[tuple[regex.Match[str], tuple[str, ...]]]:
@@ -117,7 +119,7 @@ def _year_ends(text: str, *, is_header: bool) -> Iterator[tuple[regex.Match[str]
     for found in _YEAR_END.finditer(text) if "31" in text else ():
         is_balance = _BALANCE_AT.match(text, 0, found.start())
         if is_balance or (is_header and not _PREPOSITION.match(text, 0, found.start())):
-            yield found, (year_ending_in(2000 + int(found["end"])),)
+            yield found, (year_ending_in(found["end"]),)
 
 
 def _years(start: str, end: str) -> tuple[str, ...] | None:

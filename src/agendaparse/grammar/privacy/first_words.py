@@ -1,6 +1,7 @@
 """Detect a sentence that only starts with a word of privacy, which would be a mark if it stood alone."""
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.privacy.words import BUSINESS_NOUN, NOT_PUBLIC, PAPER_NOUN
 from agendaparse.grammar.sentences import has_finite_verb
 
@@ -11,9 +12,9 @@ _WORD = rf"(?-i:(?=\p{{L}}\p{{Ll}})) (?:{NOT_PUBLIC}|sensitive)"  # in capitals,
 _OTHER_NOUN = rf"""
     (?! (?:as|because|by|under|due|for|from|to|until|in|information|{PAPER_NOUN}|{BUSINESS_NOUN}) \b ) (?-i:\p{{Ll}})
 """
-_REASON = r"""  # why a paper is private, or how to handle it
+_REASON = rf"""  # why a paper is private, or how to handle it
     \b (?: para(?:graph)?s? | schedule | category | virtue | public\sinterest | confiden\w+ | sensitive | commercial\w*
-         | legal\w* | privileg\w+ | personal | details | (?:councillors|members) \s only | circulat\w+ | distribut\w+
+         | legal\w* | privileg\w+ | personal | details | (?:{CLLRS}|members) \s only | circulat\w+ | distribut\w+
          | cop(?:y|ied) | shared? | forward\w* | publish\w* | publication | disclos\w+ | exclu\w+ | press | draft ) \b
 """
 _ABOUT_PAPER = rf".* (?: {_REASON} | \b (?:{PAPER_NOUN}|{BUSINESS_NOUN}|information|this) \b )"

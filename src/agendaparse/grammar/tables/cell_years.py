@@ -74,4 +74,4 @@ def years_of_row(
 def _time_in_accounts(header: str) -> NamedTime:
     time = time_in(header, is_header=True)
     found = _ONLY_CALENDAR_YEAR.fullmatch(header)
-    return time._replace(year=year_ending_in(int(found["end"]))) if found and not names_other_time(header) else time
+    return time._replace(year=year_ending_in(found["end"])) if found and not names_other_time(header) else time

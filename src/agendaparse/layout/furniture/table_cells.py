@@ -6,6 +6,7 @@ from agendaparse.document import Box, Line, Page
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.pages import bare_page_number
 from agendaparse.grammar.tables.cell_numbers import is_numeric
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
 from agendaparse.layout.aligned_tables.numeric import numeric_header_runs
 from agendaparse.layout.aligned_tables.rated import rated_header_runs
@@ -77,7 +78,7 @@ def _cells_among(numbers: Sequence[MarginStrip], pages: Mapping[int, Page], grid
 def _is_financial_year(text: str) -> bool:
     """Whether a text is like "31/32", and not "3/12"."""
     years = _SHORT_YEARS.fullmatch(text)
-    return years is not None and int(years[1]) + 1 == int(years[2])
+    return years is not None and (parse_int(years[1]) or 0) + 1 == parse_int(years[2])
 
 
 def _is_in_grid(strip: MarginStrip, page: Page, grids: GridCache) -> bool:
