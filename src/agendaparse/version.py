@@ -1,7 +1,7 @@
 """The package's version, and the identity of its parser."""
 
 VERSION = "0.26.0"
-PARSER_REVISION = 67
+PARSER_REVISION = 68
 """Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
